@@ -44,7 +44,7 @@ static struct level_timing time_level(uint32_t level)
 
     const clock_t start = clock();
     const double start_s = clock_seconds();
-    design_take_next_step(&model);
+    attempt_begin(&model);
     const double key_s = clock_seconds() - start_s;
 
     for (int frames = 1; timing.move_s == 0 || timing.verdict_cpu_s == 0; frames++) {

@@ -92,8 +92,7 @@ static void design_select_own_component(struct model *model)
 
 static bool design_open_levels(struct model *model)
 {
-    stored_levels_load(model);
-    level_open(model, design_of(model)->levels.level);
+    level_open(model, stored_levels_load(model));
     if (!model->session) {
         release_open_design(model);
         return false;

@@ -62,12 +62,11 @@ static bool level_set_changes(struct model *model, uint64_t changes)
     return true;
 }
 
-static void level_store_design(struct model *model, uint32_t level, bool has_passed)
+static void level_store_design(struct model *model, bool has_passed_brief)
 {
-    struct level_progress *levels = &design_of(model)->levels;
-    levels->designs[level] = levels->changes;
-    levels->visited |= 1U << level;
-    stored_design_save(model, has_passed);
+    const struct level_progress *levels = &design_of(model)->levels;
+    stored_levels_save(model, LEVEL_DESIGN, levels->level, levels->changes);
+    stored_design_save(model, has_passed_brief);
 }
 
 static void level_push_undo(struct level_progress *levels, uint64_t changes)
@@ -78,10 +77,11 @@ static void level_push_undo(struct level_progress *levels, uint64_t changes)
     levels->undo_stack[levels->undo_count++] = changes;
 }
 
-void level_open(struct model *model, uint32_t level)
+void level_open_story(struct model *model, uint32_t level)
 {
     struct design *design = design_of(model);
     struct level_progress *levels = &design->levels;
+    stored_levels_load(model);
     uint64_t changes = levels_get_reference(design->brief, level - 1);
     if (levels->visited & (1U << level))
         changes = levels->designs[level];
@@ -93,6 +93,32 @@ void level_open(struct model *model, uint32_t level)
     memset(&design->attempt, 0, sizeof design->attempt);
     level_remember_placements(model);
     design_enter_stage(model, STAGE_STORY);
+}
+
+static bool level_has_passed_with(const struct level_progress *levels, uint64_t changes)
+{
+    return (levels->passed >> levels->level & 1) &&
+           levels->passing_designs[levels->level] == changes;
+}
+
+/* The design runs again behind its review, because the figures of its goals are not stored. */
+static void level_show_result(struct model *model)
+{
+    struct design *design = design_of(model);
+    if (design->stage != STAGE_STORY ||
+        !level_has_passed_with(&design->levels, design->levels.changes))
+        return;
+
+    attempt_begin(model);
+    if (design->stage == STAGE_RUN &&
+        (!design->attempt.is_decided || design->attempt.result.passed))
+        design_enter_stage(model, STAGE_REVIEW);
+}
+
+void level_open(struct model *model, uint32_t level)
+{
+    level_open_story(model, level);
+    level_show_result(model);
 }
 
 void level_toggle_row(struct model *model, uint32_t row)
@@ -119,7 +145,7 @@ void level_toggle_row(struct model *model, uint32_t row)
     if (!level_set_changes(model, after))
         return;
     level_push_undo(levels, before);
-    level_store_design(model, levels->level, false);
+    level_store_design(model, false);
 }
 
 void level_undo(struct model *model)
@@ -133,7 +159,7 @@ void level_undo(struct model *model)
     }
 
     if (level_set_changes(model, levels->undo_stack[--levels->undo_count]))
-        level_store_design(model, levels->level, false);
+        level_store_design(model, false);
     design_enter_stage(model, STAGE_CHANGE);
 }
 
@@ -204,6 +230,8 @@ void level_show_hint(struct model *model)
     if (design->hint == 2 && levels->hint.change >= 0) {
         design_enter_stage(model, STAGE_CHANGE);
         level_select_change(design, (uint32_t)levels->hint.change);
+        if (!((levels->passed | levels->hinted) >> levels->level & 1))
+            stored_levels_save(model, LEVEL_HINTED, levels->level, 0);
     }
     design->shows_hint = true;
 }
@@ -219,16 +247,29 @@ void level_append_hint(struct text *to, const struct model *model)
 
 /* --- A pass ----------------------------------------------------------------------------------- */
 
+/* The next level starts from this design, unless the user has already worked on that level. */
+static void level_store_pass(struct model *model)
+{
+    const struct level_progress *levels = &design_of(model)->levels;
+    const uint32_t level = levels->level, next = level + 1;
+    const bool is_last = level == design_of(model)->brief->levels->count;
+    stored_levels_load(model);
+
+    const bool is_untouched =
+        !is_last &&
+        (!(levels->visited >> next & 1) ||
+         (!(levels->passed >> next & 1) && level_has_passed_with(levels, levels->designs[next])));
+    if (is_untouched)
+        stored_levels_save(model, LEVEL_DESIGN, next, levels->changes);
+    level_store_design(model, is_last);
+    stored_levels_save(model, LEVEL_PASSED, level, levels->changes);
+}
+
 void level_record_pass(struct model *model)
 {
     struct design *design = design_of(model);
     struct level_progress *levels = &design->levels;
-    const bool is_last = levels->level == design->brief->levels->count;
-    if (!is_last) {
-        levels->designs[levels->level + 1] = levels->changes;
-        levels->visited |= 1U << (levels->level + 1);
-    }
-    level_store_design(model, levels->level, is_last);
+    level_store_pass(model);
 
     level_stop_trimming(levels);
     levels->trimmed.passed = false;
@@ -267,31 +308,30 @@ void level_continue(struct model *model)
         return;
     }
 
-    level_open(model, design->levels.level + 1);
+    const uint64_t passing = design->levels.changes;
+    level_open_story(model, design->levels.level + 1);
     stored_design_save(model, false);
+    if (design->levels.changes == passing)
+        return;
+
+    level_push_undo(&design->levels, passing);
+    model_tell(
+        model, "%s",
+        tr(model->language,
+           "Your design for this level was kept. Undo (u) replaces it with the one that just "
+           "passed.",
+           "이 레벨의 내 설계를 유지했습니다. 되돌리기(u)를 누르면 방금 통과한 설계로 바뀝니다."));
 }
 
 /* --- Links ------------------------------------------------------------------------------------ */
 
-void level_follow_link(struct model *model, uint32_t level, const char *changes)
+static void level_apply_link(struct model *model, const char *changes)
 {
     struct design *design = design_of(model);
     char unknown[CHANGE_NAME_BYTES];
-    if (model->screen != PLACE_LEVEL || level == 0)
-        return;
-    if (level > design->brief->levels->count) {
-        model_tell(model,
-                   tr(model->language, "The link names level %u, which does not exist.",
-                      "링크에 적힌 레벨 %u은(는) 없습니다."),
-                   level);
-        return;
-    }
-
-    level_open(model, level);
-    if (!changes)
-        return;
     const uint64_t own = design->levels.changes;
-    const uint64_t linked = levels_parse_names(design->brief, level, changes, unknown);
+    const uint64_t linked =
+        levels_parse_names(design->brief, design->levels.level, changes, unknown);
     if (linked != own && level_set_changes(model, linked)) {
         level_push_undo(&design->levels, own);
         level_remember_placements(model);
@@ -299,6 +339,8 @@ void level_follow_link(struct model *model, uint32_t level, const char *changes)
                    tr(model->language, "This is the link's design. Undo (u) returns to yours.",
                       "링크의 설계입니다. 되돌리기(u)를 누르면 내 설계로 돌아갑니다."));
     }
+    if (linked == own)
+        level_show_result(model);
 
     if (!unknown[0])
         return;
@@ -308,6 +350,25 @@ void level_follow_link(struct model *model, uint32_t level, const char *changes)
                      "링크의 `{0}` 변경은 이 레벨에서 제공하지 않습니다."),
                   unknown);
     language_clean(&message, 0);
+}
+
+void level_follow_link(struct model *model, uint32_t level, const char *changes)
+{
+    if (model->screen != PLACE_LEVEL || level == 0)
+        return;
+    if (level > design_of(model)->brief->levels->count) {
+        model_tell(model,
+                   tr(model->language, "The link names level %u, which does not exist.",
+                      "링크에 적힌 레벨 %u은(는) 없습니다."),
+                   level);
+        return;
+    }
+
+    level_open_story(model, level);
+    if (changes)
+        level_apply_link(model, changes);
+    else
+        level_show_result(model);
 }
 
 void level_append_address(struct text *to, const struct model *model, bool with_design)

@@ -18,12 +18,6 @@ enum { REQUIREMENT_COLUMNS = 44 };
 static void list_append_requirements(struct text *to, const struct brief *brief,
                                      enum language language)
 {
-    if (brief->levels) {
-        for (uint32_t level = 1; level <= brief->levels->count; level++)
-            text_printf(to, "%u  %s\n", level, levels_get(brief, level)->title[language]);
-        return;
-    }
-
     brief_budget_add(to, brief, brief->budget, language);
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         const struct brief_requirement *requirement = &brief->requirements[i];
@@ -61,7 +55,12 @@ static void list_entry_add(struct model *model, const char *folder, const struct
         text_add(&TEXT(entry->question[i]), text->asks ? text->asks : "");
         if (text->block_count[SECTION_BRIEF])
             text_add(&TEXT(entry->intro[i]), text->blocks[SECTION_BRIEF][0].words);
-        list_append_requirements(&TEXT(entry->requirements[i]), brief, (enum language)i);
+        struct text list = TEXT(entry->requirements[i]);
+        if (brief->levels)
+            entry->passed_level_count =
+                stored_levels_append_list(&list, model, brief, (enum language)i);
+        else
+            list_append_requirements(&list, brief, (enum language)i);
     }
     stored_design_read_status(model, brief, entry);
 }
@@ -139,10 +138,11 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
              : entry->is_started ? tr(language, "in progress, budget %s", "진행 중, 예산 %s")
                                  : tr(language, "budget %s", "예산 %s"),
              amount);
-    if (!entry->number && !entry->has_passed)
-        snprintf(state, sizeof state, "%s",
-                 entry->is_started ? tr(language, "in progress", "진행 중")
-                                   : tr(language, "start here", "여기서 시작"));
+    if (!entry->number && !entry->has_passed && entry->is_started)
+        snprintf(state, sizeof state, tr(language, "%u of %u levels passed", "레벨 %u/%u 통과"),
+                 entry->passed_level_count, entry->level_count);
+    else if (!entry->number && !entry->has_passed)
+        snprintf(state, sizeof state, "%s", tr(language, "start here", "여기서 시작"));
 
     const struct rect target = area;
     const int indent = canvas->phone ? 1 : 3;

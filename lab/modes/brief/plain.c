@@ -180,7 +180,8 @@ static void level_print_stage(const struct model *model)
                            "earlier changes; u undoes; y prints a link)",
                            "(1-6: 변경 켜기와 끄기, Enter: 실행, h: 힌트, t: 이전 레벨의 변경, "
                            "u: 되돌리기, y: 링크)"}},
-        [STAGE_REVIEW] = {{"(Enter continues; y prints a link)", "(Enter: 계속, y: 링크)"}},
+        [STAGE_REVIEW] = {{"(Enter continues; e changes the design; y prints a link)",
+                           "(Enter: 계속, e: 설계 변경, y: 링크)"}},
         [STAGE_ENDING] = {
             {"(Enter goes home; s opens the sandbox; y prints a link; w saves a summary)",
              "(Enter: 홈으로, s: 샌드박스, y: 링크, w: 요약 저장)"}}};
@@ -217,6 +218,22 @@ static bool level_toggle_typed_rows(struct model *model, const char *line)
     return true;
 }
 
+/* Enter then runs the design, whether or not it has passed before, so that scripts can rely on it.
+ */
+static void level_open_typed(struct model *model, const char *number)
+{
+    const uint32_t count = design_of(model)->brief->levels->count;
+    char *end;
+    const long level = strtol(number, &end, 10);
+    if (level >= 1 && level <= (long)count && !end[strspn(end, " ")])
+        level_open_story(model, (uint32_t)level);
+    else
+        model_tell(
+            model,
+            tr(model->language, "Type a level from 1 to %u.", "1부터 %u까지의 레벨을 입력하세요."),
+            count);
+}
+
 /* Returns true if the stage should be printed again. */
 static bool level_handle_line(struct model *model, const char *line)
 {
@@ -225,8 +242,12 @@ static bool level_handle_line(struct model *model, const char *line)
 
     if (!line[0]) {
         design_take_next_step(model);
-    } else if (strncmp(line, "level ", 6) == 0) {
-        level_follow_link(model, (uint32_t)strtoul(line + 6, NULL, 10), NULL);
+        return true;
+    }
+    if (strncmp(line, "level ", 6) == 0) {
+        level_open_typed(model, line + 6);
+    } else if (strcmp(line, "e") == 0) {
+        design_enter_stage(model, STAGE_CHANGE);
     } else if (strcmp(line, "t") == 0 && design->stage == STAGE_CHANGE) {
         level_list_earlier(model, 1);
     } else if (strcmp(line, "u") == 0) {

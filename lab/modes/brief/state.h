@@ -10,6 +10,7 @@
 #include "lab/modes/brief/rules/levels.h"
 #include "lab/modes/brief/screen.h"
 #include "lab/output/price/price.h"
+#include "lab/progress/levels.h"
 #include "lab/tui/ui/controls.h"
 
 #define DESIGN_MAX_UNDO   64
@@ -38,8 +39,11 @@ struct attempt {
 struct level_progress {
     uint32_t level;
     uint64_t changes;
-    uint64_t designs[LEVELS_MAX + 1]; /* The user's last design at each level. */
-    uint32_t visited;                 /* Bit N is set if designs[N] exists. */
+    uint64_t designs[LEVELS_MAX + 1];         /* The user's last design at each level. */
+    uint32_t visited;                         /* Bit N is set if designs[N] exists. */
+    uint64_t passing_designs[LEVELS_MAX + 1]; /* The last design that passed at each level. */
+    uint32_t passed, hinted;                  /* These have a bit for each level too. */
+    bool is_unsaved; /* Storing has failed, so the progress file is older than this state. */
     uint64_t undo_stack[DESIGN_MAX_UNDO];
     uint32_t undo_count;
 
@@ -81,6 +85,7 @@ struct listed_brief {
     char folder[LINE_BYTES], title[LANGUAGES][120], question[LANGUAGES][240];
     char intro[LANGUAGES][800], requirements[LANGUAGES][1000];
     uint32_t minutes;
+    uint32_t level_count, passed_level_count;
     uint32_t number;            /* 0 for a brief with levels, which opens by its name. */
     uint64_t budget, best_cost; /* In won if `is_in_won` is set, and otherwise in cents. */
     bool is_in_won, is_started, has_passed;
@@ -124,7 +129,15 @@ char *stored_design_load(const struct model *model, const struct brief *brief);
 void stored_design_read_status(const struct model *model, const struct brief *brief,
                                struct listed_brief *entry);
 void stored_design_save(struct model *model, bool passed);
-void stored_levels_load(struct model *model);
+/* Reads every level's state, which another window may have changed, and returns the stored level.
+ */
+uint32_t stored_levels_load(struct model *model);
+/* Records a fact in `levels` and in the progress file. */
+void stored_levels_save(struct model *model, enum level_fact fact, uint32_t level,
+                        uint64_t changes);
+/* Appends a line for each level, with a tick if it is passed. Returns the number of ticks. */
+uint32_t stored_levels_append_list(struct text *to, const struct model *model,
+                                   const struct brief *brief, enum language language);
 
 /* --- attempt.c -------------------------------------------------------------------------------- */
 /* Verifies the design in the background, and plays its first failing run if it has one.
@@ -151,7 +164,9 @@ struct panel;
 void replay_make_panel(struct panel *panel, struct frame_context *frame);
 
 /* --- level.c ---------------------------------------------------------------------------------- */
+/* Opens the level's story, or its review if its design has passed. */
 void level_open(struct model *model, uint32_t level);
+void level_open_story(struct model *model, uint32_t level);
 void level_toggle_row(struct model *model, uint32_t row);
 void level_list_earlier(struct model *model, int by);
 void level_undo(struct model *model);

@@ -2,9 +2,8 @@
  * Stores designs in the progress file. Each change is written at once, so it survives if the
  * program is killed.
  */
-#include <stdio.h>
+#include <assert.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "lab/modes/brief/state.h"
 
@@ -25,68 +24,122 @@ void stored_design_read_status(const struct model *model, const struct brief *br
         progress_design_find(model->progress, brief->id, DESIGN_CHEAPEST_PASSED, &saved, NULL);
     if (entry->has_passed)
         entry->best_cost = entry->is_in_won ? saved.won : saved.cents;
-}
-
-/* A brief with levels stores "level N", and then a line "N CHANGE,CHANGE" for each level at which
- * the user has a design. */
-static void stored_levels_append(struct text *to, const struct design *design)
-{
-    text_printf(to, "level %u\n", design->levels.level);
-    for (uint32_t level = 1; level <= design->brief->levels->count; level++) {
-        if (!(design->levels.visited & (1U << level)))
-            continue;
-        text_printf(to, "%u ", level);
-        levels_append_names(to, design->brief, design->levels.designs[level]);
-        text_add_char(to, '\n');
-    }
-}
-
-/* Levels and changes that the brief no longer has are skipped, so a stored design always opens. */
-void stored_levels_load(struct model *model)
-{
-    struct design *design = design_of(model);
-    struct level_progress *levels = &design->levels;
-    char *text = stored_design_load(model, design->brief), *rest = NULL;
-    levels->level = 1;
-    if (!text)
+    if (!brief->levels)
         return;
 
-    for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-        const bool is_current = strncmp(line, "level ", 6) == 0;
-        char *names, unknown[CHANGE_NAME_BYTES];
-        const unsigned long level = strtoul(is_current ? line + 6 : line, &names, 10);
-        if (level == 0 || level > design->brief->levels->count)
-            continue;
-
-        if (is_current) {
-            levels->level = (uint32_t)level;
-        } else {
-            levels->designs[level] =
-                levels_parse_names(design->brief, (uint32_t)level, names, unknown);
-            levels->visited |= 1U << level;
-        }
-    }
-    free(text);
+    struct saved_levels *levels = progress_levels_read(model->progress, brief->id);
+    entry->is_started = levels->current != 0;
+    entry->level_count = brief->levels->count;
+    free(levels);
 }
 
+static void stored_design_warn(struct model *model)
+{
+    const char *warning =
+        tr(model->language, "Your design could not be stored. Press w to save it to a file.",
+           "설계를 보관하지 못했습니다. w를 눌러 파일로 저장하세요.");
+    if (design_of(model)->brief->levels)
+        warning = tr(model->language, "Your design could not be stored. Press y to copy its link.",
+                     "설계를 보관하지 못했습니다. y를 눌러 링크를 복사해 두세요.");
+    text_add(&TEXT_CLEARED(model->trouble), warning);
+}
+
+/* A brief with levels has a design record only for its final pass, which keeps the cost. */
 void stored_design_save(struct model *model, bool passed)
 {
     const struct design *design = design_of(model);
     const struct money monthly = design_monthly_cost(model).monthly;
     struct saved_design saved = {.passed = passed, .won = monthly.won, .cents = monthly.cents};
-    char levels[LEVELS_MAX * (CHANGE_LIST_BYTES + 8)] = "";
-    const char *text = design->text;
-    const char *warning =
-        tr(model->language, "Your design could not be stored. Press w to save it to a file.",
-           "설계를 보관하지 못했습니다. w를 눌러 파일로 저장하세요.");
+    char last_level[CHANGE_LIST_BYTES + 32] = "";
+    const char *script = design->text;
     text_add(&TEXT(saved.brief), design->brief->id);
 
     if (design->brief->levels) {
-        stored_levels_append(&TEXT(levels), design);
-        text = levels;
-        warning = tr(model->language, "Your design could not be stored. Press y to copy its link.",
-                     "설계를 보관하지 못했습니다. y를 눌러 링크를 복사해 두세요.");
+        const uint32_t level = design->levels.level;
+        stored_levels_save(model, LEVEL_CURRENT, level, 0);
+        if (!passed)
+            return;
+
+        struct text text = TEXT(last_level);
+        text_printf(&text, "level %u\n%u ", level, level);
+        levels_append_names(&text, design->brief, design->levels.changes);
+        text_add_char(&text, '\n');
+        script = last_level;
     }
-    if (model->progress && !progress_design(model->progress, &saved, text, model->wall_ms()))
-        snprintf(model->trouble, sizeof model->trouble, "%s", warning);
+    if (model->progress && !progress_design(model->progress, &saved, script, model->wall_ms()))
+        stored_design_warn(model);
+}
+
+/* --- Levels ----------------------------------------------------------------------------------- */
+
+static_assert(LEVELS_MAX <= SAVED_LEVELS_MAX && CHANGE_LIST_BYTES <= SAVED_CHANGES_BYTES,
+              "every design of every level can be stored");
+
+/* Levels and changes that the brief no longer has are skipped, so a stored design always opens. */
+uint32_t stored_levels_load(struct model *model)
+{
+    const struct brief *brief = design_of(model)->brief;
+    struct level_progress *levels = &design_of(model)->levels;
+    if (levels->is_unsaved)
+        return levels->level;
+
+    struct saved_levels *saved = progress_levels_read(model->progress, brief->id);
+    uint32_t current = 1;
+    for (uint32_t level = 1; level <= brief->levels->count; level++) {
+        char unknown[CHANGE_NAME_BYTES];
+        levels->designs[level] = levels_parse_names(brief, level, saved->designs[level], unknown);
+        levels->passing_designs[level] =
+            levels_parse_names(brief, level, saved->passing_designs[level], unknown);
+        if (level == saved->current)
+            current = level;
+    }
+
+    levels->visited = saved->designed;
+    levels->passed = saved->passed;
+    levels->hinted = saved->hinted;
+    free(saved);
+    return current;
+}
+
+void stored_levels_save(struct model *model, enum level_fact fact, uint32_t level, uint64_t changes)
+{
+    const struct brief *brief = design_of(model)->brief;
+    struct level_progress *levels = &design_of(model)->levels;
+    if (fact == LEVEL_DESIGN) {
+        levels->designs[level] = changes;
+        levels->visited |= 1U << level;
+    } else if (fact == LEVEL_PASSED) {
+        levels->passing_designs[level] = changes;
+        levels->passed |= 1U << level;
+    } else if (fact == LEVEL_HINTED) {
+        levels->hinted |= 1U << level;
+    }
+
+    char names[CHANGE_LIST_BYTES] = "";
+    levels_append_names(&TEXT(names), brief, changes);
+    if (model->progress &&
+        progress_level_store(model->progress, brief->id, fact, level, names, model->wall_ms()))
+        return;
+
+    levels->is_unsaved = true;
+    if (model->progress)
+        stored_design_warn(model);
+}
+
+uint32_t stored_levels_append_list(struct text *to, const struct model *model,
+                                   const struct brief *brief, enum language language)
+{
+    struct saved_levels *saved = progress_levels_read(model->progress, brief->id);
+    uint32_t passed_count = 0;
+    for (uint32_t level = 1; level <= brief->levels->count; level++) {
+        const bool is_passed = saved->passed >> level & 1;
+        passed_count += is_passed;
+        text_printf(to, "%s %u  %s", is_passed ? UI_GOOD("✓") : UI_LINE("○"), level,
+                    levels_get(brief, level)->title[language]);
+        if (is_passed && (saved->hinted >> level & 1))
+            text_printf(to, "  " UI_MUTED("%s"), tr(language, "with hints", "힌트 사용"));
+        text_add_char(to, '\n');
+    }
+    free(saved);
+    return passed_count;
 }

@@ -239,6 +239,8 @@ static bool level_fence_read_level_line(struct level_fence *parser)
     const struct command *line = &fence->command;
     if (word_is(line, 0, "story"))
         return level_fence_read_text(fence, parser->level->story, "\n\n");
+    if (word_is(line, 0, "teaser"))
+        return level_fence_read_text(fence, parser->level->teaser, " ");
     if (word_is(line, 0, "goal"))
         return level_fence_read_text(fence, parser->level->goal, " ");
     if (word_is(line, 0, "lesson"))
@@ -248,8 +250,8 @@ static bool level_fence_read_level_line(struct level_fence *parser)
     if (word_is(line, 0, "solution") || word_is(line, 0, "trap"))
         return level_fence_read_design(parser);
     if (!word_is(line, 0, "budget"))
-        return fence_report_usage(fence,
-                                  "story | goal | budget | offer | solution | trap | lesson");
+        return fence_report_usage(
+            fence, "teaser | story | goal | budget | offer | solution | trap | lesson");
 
     /* The front matter, which is read later, says which of the two applies. */
     const bool is_won = word_is(line, 2, "KRW");
@@ -489,6 +491,7 @@ void levels_free(struct brief_levels *levels)
 
     for (struct level *level = levels->levels; level < levels->levels + LEVELS_MAX; level++) {
         levels_free_texts(level->title);
+        levels_free_texts(level->teaser);
         levels_free_texts(level->story);
         levels_free_texts(level->goal);
         levels_free_texts(level->lesson);

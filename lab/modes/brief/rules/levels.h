@@ -39,6 +39,7 @@ struct level_design {
 
 struct level {
     char *title[LANGUAGES], *story[LANGUAGES], *goal[LANGUAGES], *lesson[LANGUAGES];
+    char *teaser[LANGUAGES];          /* The question that home shows. */
     uint64_t budget;                  /* In the brief's currency. */
     uint8_t offers[LEVEL_MAX_OFFERS]; /* Indexes of changes, in the order of the list. */
     uint32_t offer_count;
