@@ -227,6 +227,8 @@ static void write_targets(struct json *json, const struct model *model, const st
                 json_bool(json, "isTimeline", true);
             if (spot_is(spot, spot_key(PASTE_KEY)))
                 json_bool(json, "isPaste", true);
+            if (spot.kind == SPOT_LINK)
+                json_string(json, "url", canvas_get_url(canvas, spot));
             if (block_text(model, spot, columns))
                 json_string(json, "command", block_text(model, spot, columns));
             json_close(json, '}');

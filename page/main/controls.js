@@ -1,4 +1,4 @@
-// Activates the lab's click targets, and lays a transparent button over each for keyboards and screen readers.
+// Activates the lab's click targets, and lays a transparent button or link over each for keyboards and screen readers.
 import {clickReport, findTarget} from './cells.js';
 import {commitField, focusField} from './field.js';
 import {sayInput} from './input-words.js';
@@ -10,6 +10,7 @@ import {isTouchDevice, terminal} from './terminal.js';
 
 /** @typedef {import('./state.js').Target} Target */
 
+const WEB_URL = /^https?:\/\//;
 const BORDERS_AND_SPACES = /[\u2500-\u259f\u2800-\u28ff\s]+/g;
 /** @type {Record<string, Parameters<typeof sayInput>[0] | undefined>} */
 const SYMBOL_NAMES = {'‹': 'previous', '›': 'next', '···': 'menu', '?': 'help', '↑': 'up', '↓': 'down', '←': 'previous', '→': 'next'};
@@ -21,12 +22,14 @@ const SYMBOL_NAMES = {'‹': 'previous', '›': 'next', '···': 'menu', '?': '
 export function clickCell(send, cell) {
   const target = findTarget(cell);
   if (target?.isPaste) pasteFromClipboard();
+  else if (target?.url) createLink(target).click();
   else send(clickReport(cell));
   if (target?.inputMode && isTouchDevice()) focusField(target);
 }
 
 /** Returns '' for a piece of a drawing, and for a scale, which has a field or keys as its alternative. @param {Target} target */
-function getName({row, column, rows, columns, label, isTimeline, isScale}) {
+function getName({row, column, rows, columns, label, url, isTimeline, isScale}) {
+  if (url) return url;
   if (isTimeline || isScale) return '';
   const lines = Array.from({length: rows}, (_, index) => terminal.buffer.active.getLine(row + index)?.translateToString(true, column, column + columns));
   const text = lines.join(' ').replace(BORDERS_AND_SPACES, ' ').trim();
@@ -43,8 +46,17 @@ function getPlacement({row, column, rows, columns}) {
   return `left:${column * x}%;top:${row * y}%;width:${columns * x}%;height:${rows * y}%`;
 }
 
+/** A real link, so that the browser shows its address and offers its own menu. @param {Target} target */
+function createLink(target) {
+  const link = Object.assign(document.createElement('a'), {target: '_blank', rel: 'noopener noreferrer'});
+  if (target.url && WEB_URL.test(target.url)) link.href = target.url;
+  link.style.cssText = getPlacement(target);
+  return link;
+}
+
 /** @param {(text: string) => void} send @param {Target} target */
-function createButton(send, target) {
+function createControl(send, target) {
+  if (target.url) return createLink(target);
   const button = document.createElement('button');
   button.style.cssText = getPlacement(target);
   button.addEventListener('click', event => {
@@ -59,7 +71,7 @@ function createButton(send, target) {
 /** @param {(text: string) => void} send */
 export function showControls(send) {
   const holder = Object.assign(document.createElement('div'), {id: 'controls'});
-  /** A button that stays in place is kept, so that it keeps the focus. @type {Map<string, HTMLButtonElement>} */
+  /** A button that stays in place is kept, so that it keeps the focus. @type {Map<string, HTMLElement>} */
   const buttons = new Map();
   let hadField = false;
   // Some screens use Tab, but Shift+Tab always leaves the terminal, so the buttons come before it.
@@ -67,14 +79,14 @@ export function showControls(send) {
   holder.addEventListener('keydown', event => event.key === 'Escape' && takeKeys());
   onState(() => {
     const focused = holder.querySelector(':focus');
-    const controls = state.targets.map(target => ({target, name: getName(target), placement: getPlacement(target)})).filter(({name}) => name);
+    const controls = state.targets.map(target => ({target, name: getName(target), placement: getPlacement(target) + (target.url ?? '')})).filter(({name}) => name);
     for (const [placement, button] of buttons) {
       if (controls.some(control => control.placement === placement)) continue;
       button.remove();
       buttons.delete(placement);
     }
     controls.forEach(({target, name, placement}, index) => {
-      const button = buttons.get(placement) ?? holder.insertBefore(createButton(send, target), holder.children[index] ?? null);
+      const button = buttons.get(placement) ?? holder.insertBefore(createControl(send, target), holder.children[index] ?? null);
       buttons.set(placement, button);
       // A screen reader would announce each new figure of the focused button.
       const ignored = button === focused && state.isRunning ? /[\d,.]+/g : '';

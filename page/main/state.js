@@ -7,6 +7,7 @@
  * @property {number} rows
  * @property {number} columns
  * @property {string} [command] The text that it copies.
+ * @property {string} [url] It is a link, or one row of a link that wraps.
  * @property {string} [label] The row and column of a figure in a table.
  * @property {'decimal' | 'text'} [inputMode] It opens a field of this kind.
  * @property {boolean} [isTimeline]

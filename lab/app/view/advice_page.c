@@ -146,7 +146,10 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
     }
     advice_page_draw_text(layout, 0, STYLE_STRONG, parts.texts[ADVICE_PART_TITLE]);
     advice_page_draw_prose(layout, 0, STYLE_TEXT, parts.texts[ADVICE_PART_COVERS]);
-    advice_page_draw_text(layout, 0, STYLE_MUTED, parts.texts[ADVICE_PART_DOCS]);
+    if (step->checklist_number == 1)
+        layout->row += ui_paragraph_with_link(
+            layout->canvas, (struct rect){layout->row, 0, INT16_MAX, layout->canvas->columns},
+            STYLE_MUTED, parts.texts[ADVICE_PART_DOCS], step->checklist.docs);
     if (step->checklist_number == 1 && layout->canvas->large)
         layout->row++;
 

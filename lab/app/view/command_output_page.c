@@ -10,10 +10,15 @@
 /* A link uses whole rows without a margin, so that selecting it does not copy any spaces. */
 static void draw_link(struct canvas *canvas, struct rect area, int row, const char *link)
 {
-    for (int left = (int)strcspn(link, "\n"); left > 0; left -= canvas->columns, row++) {
+    char url[ANSWER_BYTES];
+    text_add_bytes(&TEXT_CLEARED(url), link, strcspn(link, "\n"));
+
+    for (int left = (int)strlen(url); left > 0; left -= canvas->columns, row++) {
         int bytes = ui_min(left, canvas->columns);
-        if (row >= area.row && row < area.row + area.rows)
+        if (row >= area.row && row < area.row + area.rows) {
             ui_printf(canvas, row, 0, 0, STYLE_CODE, "%.*s", bytes, link);
+            canvas_link(canvas, row, 0, bytes, url);
+        }
         link += bytes;
     }
 }

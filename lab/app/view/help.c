@@ -291,6 +291,7 @@ static void draw_chat_link(const struct model *model, struct canvas *canvas, con
     struct rect inside = open_overlay(model, canvas, rows + 1, columns, model->last_command);
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, text);
     ui_printf(canvas, inside.row + rows, inside.column, 0, STYLE_CODE, "%s", link);
+    canvas_link(canvas, inside.row + rows, inside.column, ui_width(link), link);
 }
 
 /* Declines to draw if the overlay would wrap a table that fits the screen, or would split a link

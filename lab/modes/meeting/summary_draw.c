@@ -172,9 +172,10 @@ static int draw_takeaways(const struct model *model, struct canvas *canvas, int 
     return row - top;
 }
 
-/* Returns the number of rows, which is 0 for an empty text. */
-static int draw_labeled_note(const struct model *model, struct canvas *canvas, int row,
-                             enum retro_word label, const char *markdown)
+/* Returns the number of rows, which is 0 for an empty text. The text ends with `url`, or that is
+ * "". */
+static int draw_linked_note(const struct model *model, struct canvas *canvas, int row,
+                            enum retro_word label, const char *markdown, const char *url)
 {
     if (!markdown[0])
         return 0;
@@ -191,7 +192,14 @@ static int draw_labeled_note(const struct model *model, struct canvas *canvas, i
     }
 
     question_add_styled(&text, markdown);
-    return add_text(canvas, ui_whole(canvas), row, indent, STYLE_TEXT, buffer);
+    const struct rect area = {row, indent, INT16_MAX, canvas->columns - indent};
+    return ui_paragraph_with_link(canvas, area, STYLE_TEXT, buffer, url);
+}
+
+static int draw_labeled_note(const struct model *model, struct canvas *canvas, int row,
+                             enum retro_word label, const char *markdown)
+{
+    return draw_linked_note(model, canvas, row, label, markdown, "");
 }
 
 static int draw_asked_question(struct canvas *canvas, int row, const char *question,
@@ -215,11 +223,12 @@ static int draw_fix_steps(const struct model *model, struct canvas *canvas, int 
 
     record_append_steps_link(&TEXT(buffer), question);
     if (ui_width(buffer) <= canvas->columns - 2 - NOTE_LABEL_COLUMNS)
-        return draw_labeled_note(model, canvas, row, RETRO_STEPS, buffer);
+        return draw_linked_note(model, canvas, row, RETRO_STEPS, buffer, buffer);
 
     /* A wrapped command cannot be pasted, so a long one gets the whole next row. */
     ui_text(canvas, row, 2, 0, STYLE_MUTED, retro_say(model->language, RETRO_STEPS));
-    return 1 + add_text(canvas, ui_whole(canvas), row + 1, 2, STYLE_TEXT, buffer);
+    const struct rect below = {row + 1, 2, INT16_MAX, canvas->columns - 2};
+    return 1 + ui_paragraph_with_link(canvas, below, STYLE_TEXT, buffer, buffer);
 }
 
 static int draw_topic_answer(const struct model *model, struct canvas *canvas, int top,

@@ -32,6 +32,7 @@ bool canvas_init(struct canvas *canvas, int rows, int columns)
 void canvas_release(struct canvas *canvas)
 {
     free(canvas->cells);
+    free(canvas->urls);
     memset(canvas, 0, sizeof *canvas);
 }
 
@@ -62,6 +63,7 @@ void canvas_clear(struct canvas *canvas)
     canvas->cursor_row = -1;
     canvas->cursor_column = -1;
     canvas->scroll_most = 0;
+    canvas->url_bytes = 0;
 }
 
 void canvas_scrolls(struct canvas *canvas, int lines, int seen)
@@ -208,6 +210,15 @@ void canvas_paste(struct canvas *canvas, int row, int column, const struct canva
     for (int i = 0; i < rows && columns > 0; i++)
         memcpy(cell_at(canvas, row + i, column), cell_at(part, i, 0),
                (size_t)columns * sizeof *part->cells);
+
+    /* The value of a link's spot is an offset into the URLs of its own canvas. */
+    for (int i = 0; part->url_bytes && i < rows; i++)
+        for (int k = 0; k < columns; k++) {
+            const char *url = canvas_get_url(part, canvas_spot_at(part, i, k));
+            if (url)
+                canvas_link(canvas, row + i, column + k, 1, url);
+        }
+
     if (part->cursor_row < 0)
         return;
     canvas->cursor_row = row + part->cursor_row;

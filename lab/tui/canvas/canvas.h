@@ -45,6 +45,7 @@ enum spot_kind {
     SPOT_TIME,   /* in ms */
     SPOT_ITEM,   /* The screen's `item_clicked` gets the value. */
     SPOT_CHOICE, /* A row of the screen's list of choices. */
+    SPOT_LINK,   /* The web page opens its URL; see canvas_link(). */
 };
 struct spot {
     enum spot_kind kind;
@@ -84,6 +85,8 @@ struct canvas {
     bool ascii;         /* signs that are not one cell wide here: frames and digits in ASCII */
     int cursor_row, cursor_column; /* -1: hidden */
     uint32_t scroll_most;          /* how far what was drawn can be scrolled */
+    char *urls; /* The URLs of its links, each ending with a NUL. The canvas owns them. */
+    size_t url_bytes;
     struct ui_parts *parts;        /* Records the parts of a picture (ui/parts.h); usually NULL. */
     int origin_row, origin_column; /* Where this canvas lies on the one that has that record. */
 };
@@ -136,6 +139,10 @@ void canvas_paste(struct canvas *canvas, int row, int column, const struct canva
 void canvas_spot(struct canvas *canvas, int row, int column, int rows, int columns,
                  struct spot spot);
 struct spot canvas_spot_at(const struct canvas *canvas, int row, int column);
+/* Makes cells of one row a link to a copy of the URL. It does nothing unless that is http(s). */
+void canvas_link(struct canvas *canvas, int row, int column, int columns, const char *url);
+/* Returns the URL of a spot of this canvas, or NULL if the spot is no link. */
+const char *canvas_get_url(const struct canvas *canvas, struct spot spot);
 
 /* The name of which a cell holds a letter: letters, digits, - and _ of ASCII; "" none. */
 void canvas_name_at(const struct canvas *canvas, int row, int column, char *to, size_t bytes);

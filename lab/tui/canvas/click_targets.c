@@ -1,6 +1,8 @@
 /* Records the click target of each canvas cell and looks it up. */
 #include "lab/tui/canvas/canvas.h"
 
+#include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Hashes a name with FNV-1a, because a cell has no room for the name. Code that handles a click
@@ -51,6 +53,39 @@ struct spot canvas_spot_at(const struct canvas *canvas, int row, int column)
         return (struct spot){0};
     const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
     return (struct spot){(enum spot_kind)cell->spot_kind, cell->spot_value};
+}
+
+/* Returns no spot if there is no memory for the URL. */
+static struct spot canvas_store_url(struct canvas *canvas, const char *url)
+{
+    size_t offset = 0;
+    while (offset < canvas->url_bytes && strcmp(canvas->urls + offset, url) != 0)
+        offset += strlen(canvas->urls + offset) + 1;
+
+    if (offset == canvas->url_bytes) {
+        const size_t bytes = strlen(url) + 1;
+        char *urls = realloc(canvas->urls, offset + bytes);
+        if (!urls)
+            return (struct spot){0};
+        memcpy(urls + offset, url, bytes);
+        canvas->urls = urls;
+        canvas->url_bytes += bytes;
+    }
+    return (struct spot){SPOT_LINK, (int32_t)offset};
+}
+
+void canvas_link(struct canvas *canvas, int row, int column, int columns, const char *url)
+{
+    if (strncmp(url, "https://", 8) == 0 || strncmp(url, "http://", 7) == 0)
+        canvas_spot(canvas, row, column, 1, columns, canvas_store_url(canvas, url));
+}
+
+const char *canvas_get_url(const struct canvas *canvas, struct spot spot)
+{
+    if (spot.kind != SPOT_LINK)
+        return NULL;
+    assert(spot.value >= 0 && (size_t)spot.value < canvas->url_bytes);
+    return canvas->urls + spot.value;
 }
 
 static bool is_name_character(const struct cell *cell)

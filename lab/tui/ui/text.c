@@ -208,8 +208,9 @@ static const char *avoid_orphan_word(const char *text, const char *end, int colu
     return words > 2 && span_width(before, last_end) <= columns ? before : end;
 }
 
-int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style,
-                 const char *text)
+/* `url` points into the text, and is NULL if that has no link. */
+static int draw_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style,
+                          const char *text, const char *url)
 {
     struct pen pen = {{style}, 0};
     int line = 0;
@@ -218,13 +219,33 @@ int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum s
         if (canvas)
             end = avoid_orphan_word(text, end, area.columns);
         bool visible = line >= first_line && line - first_line < area.rows;
+        const int row = visible ? area.row + line - first_line : -1;
         if (canvas)
-            draw_span(canvas, visible ? area.row + line - first_line : -1, area.column,
-                      area.column + area.columns, &pen, text, end);
+            draw_span(canvas, row, area.column, area.column + area.columns, &pen, text, end);
+        if (canvas && url && url < end) {
+            const char *start = url > text ? url : text;
+            canvas_link(canvas, row, area.column + span_width(text, start), span_width(start, end),
+                        url);
+        }
         text = end + strspn(end, " ");
         text += *text == '\n';
     }
     return line;
+}
+
+int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style,
+                 const char *text)
+{
+    return draw_paragraph(canvas, area, first_line, style, text, NULL);
+}
+
+int ui_paragraph_with_link(struct canvas *canvas, struct rect area, enum style style,
+                           const char *text, const char *url)
+{
+    /* A text that was cut off at the end of its buffer has no link. */
+    const size_t bytes = strlen(text), url_bytes = strlen(url);
+    const bool has_url = bytes >= url_bytes && strcmp(text + bytes - url_bytes, url) == 0;
+    return draw_paragraph(canvas, area, 0, style, text, has_url ? text + bytes - url_bytes : NULL);
 }
 
 int ui_paragraph_rows(int columns, const char *text)

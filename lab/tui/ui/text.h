@@ -77,6 +77,9 @@ const char *ui_fit(int columns, const char *const *texts, size_t count);
  * area.  Returns the number of all lines. */
 int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style,
                  const char *text);
+/* Draws a paragraph that ends with `url`, and makes that end a link on each of its rows. */
+int ui_paragraph_with_link(struct canvas *canvas, struct rect area, enum style style,
+                           const char *text, const char *url);
 int ui_paragraph_rows(int columns, const char *text);
 
 /* Copies the text without its styles. */

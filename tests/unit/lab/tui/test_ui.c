@@ -60,6 +60,43 @@ static void styles_nest_and_last_across_lines(void **state)
     assert_int_equal(cell(1, 3)->style, STYLE_MUTED);
 }
 
+static const char *url_at(int row, int column)
+{
+    return canvas_get_url(&canvas, canvas_spot_at(&canvas, row, column));
+}
+
+static void a_wrapped_link_keeps_its_url_on_another_canvas(void **state)
+{
+    static const char url[] = "https://example.org/a/long/path";
+    const struct rect area = {1, 2, 3, 20};
+    struct canvas part;
+    (void)state;
+    reset_canvas(4, 30);
+    canvas_link(&canvas, 0, 0, 4, "http://example.com/");
+    assert_true(ui_part_begin(&part, &canvas, area));
+    ui_paragraph_with_link(&part, ui_whole(&part), STYLE_TEXT,
+                           "http://plain.test/ https://example.org/a/long/path", url);
+    ui_part_end(&part, &canvas, area);
+
+    assert_string_equal(url_at(0, 3), "http://example.com/");
+    assert_null(url_at(1, 2));
+    assert_string_equal(url_at(2, 2), url);
+    assert_string_equal(url_at(3, 12), url);
+    assert_null(url_at(3, 13));
+}
+
+static void only_web_addresses_become_links(void **state)
+{
+    static const char *const others[] = {"javascript:alert(1)", "file:///etc/passwd", "#1",
+                                         "outage '#1'", ""};
+    (void)state;
+    reset_canvas(1, 30);
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        ui_paragraph_with_link(&canvas, ui_whole(&canvas), STYLE_TEXT, others[i], others[i]);
+        assert_null(url_at(0, 0));
+    }
+}
+
 static void an_ellipsis_never_splits_a_number(void **state)
 {
     (void)state;
@@ -291,6 +328,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_word_is_left_alone_on_the_last_line),
         cmocka_unit_test(styles_nest_and_last_across_lines),
+        cmocka_unit_test(a_wrapped_link_keeps_its_url_on_another_canvas),
+        cmocka_unit_test(only_web_addresses_become_links),
         cmocka_unit_test(an_ellipsis_never_splits_a_number),
         cmocka_unit_test(a_full_pool_has_no_free_dot),
         cmocka_unit_test(a_pool_has_one_dot_for_each_connection),
