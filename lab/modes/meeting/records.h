@@ -43,6 +43,9 @@ void record_add_verdict(struct text *out, const struct model *model,
 /* Appends a question whose `code` and **bold** spans are still written as Markdown. */
 void question_add_styled(struct text *out, const char *markdown);
 bool summary_leave_replay(struct model *model);
+/* Appends the questions, conclusions and links as one message that Discord accepts
+ * (summary_chat.c). */
+void summary_append_chat_message(struct text *to, const struct model *model);
 void summary_draw(const struct model *model, struct canvas *canvas);
 
 #endif

@@ -19,7 +19,7 @@
 #include "lab/tui/term/host.h"
 
 #define PATH_BYTES            4096
-#define COPIED_SETTINGS_LINES 60 /* A whole runbook would bury the notes in a chat. */
+#define COPIED_SETTINGS_LINES 60 /* A whole checklist would bury the notes. */
 
 static void open_summary(struct model *model, uint64_t unused)
 {
@@ -91,10 +91,11 @@ static void save(struct model *model)
         markdown_saved(model, meeting->saved_as);
     } else if (!meeting->number ||
                !progress_meeting_find(model->progress, meeting->number, &saved)) {
-        model_tell(model, "%s",
-                   tr(model->language,
-                      "This meeting was not saved to a progress file. Press y to copy the summary.",
-                      "진도 파일에 기록되지 않은 모임입니다. y로 요약을 복사하세요."));
+        model_tell(
+            model, "%s",
+            tr(model->language,
+               "This meeting was not saved to a progress file. Press Shift-Y to copy the summary.",
+               "진도 파일에 기록되지 않은 모임입니다. Shift-Y로 요약을 복사하세요."));
     } else if (write_retro(model, &saved, name, &error)) {
         text_add(&TEXT(meeting->saved_as), name);
         markdown_saved(model, name);
@@ -198,13 +199,24 @@ static void append_copied_answer(struct text *out, const struct model *model, ui
     }
 }
 
-static void copy(struct model *model)
+static void copy_for_chat(struct model *model)
+{
+    if (wait_for_tables(model, copy_for_chat))
+        return;
+
+    char message[ANSWER_BYTES];
+    summary_append_chat_message(&TEXT_CLEARED(message), model);
+    host_copy(message);
+    model_tell(model, "%s", share_text_copied_message(model));
+}
+
+static void copy_everything(struct model *model)
 {
     static char styled[8 * ANSWER_BYTES], plain[8 * ANSWER_BYTES];
     const struct meeting *meeting = meeting_of(model);
     const struct agenda *agenda = &meeting->agenda;
     struct text text = TEXT_CLEARED(styled);
-    if (wait_for_tables(model, copy))
+    if (wait_for_tables(model, copy_everything))
         return;
     uint32_t number = 0;
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
@@ -340,7 +352,8 @@ bool summary_leave_replay(struct model *model)
 
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"save as Markdown", "Markdown으로 저장"}, .call = save, .second = 'w'},
-    {"y", IN_HELP, {"copy for the chat", "채팅용으로 복사"}, .call = copy},
+    {"y", IN_HELP, {"copy for the chat", "채팅용으로 복사"}, .call = copy_for_chat},
+    {"Y", ON_LINE, {"copy everything", "전체 복사"}, .call = copy_everything},
     {"1-4", ON_LINE, {"replay a question", "질문 다시 보기"}, .act = replay},
     {.also = scroll_keys},
     {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home},

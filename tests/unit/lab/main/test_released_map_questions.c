@@ -82,7 +82,7 @@ static void components_are_named_in_plain_korean(void **state)
     assert_fits_everywhere(lab);
     go_on_to(lab, &summary_screen);
     assert_fits_everywhere(lab);
-    type(lab, "y");
+    type(lab, "Y");
     assert_contains(host.copied, "- A: lb,cache ✓\n- B: lb,cache ✓\n- C: lb\n");
     assert_contains(host.copied, "1. lb\n2. chat-1\n3. chat-2\n4. cache\n5. cache-2\n");
     close_lab(lab);

@@ -31,7 +31,7 @@ static const char *copy_summary(const struct where *place, const char *keys)
     struct lab *lab = start_with_progress(place, LANGUAGE_EN);
     type(lab, keys);
     assert_ptr_equal(lab->model.screen, &summary_screen);
-    type(lab, "y");
+    type(lab, "Y");
     kill_lab(lab);
     return host.copied;
 }

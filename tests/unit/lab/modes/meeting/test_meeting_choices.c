@@ -138,7 +138,7 @@ static void an_answer_without_a_run_leads_to_its_drill(void **state)
     assert_ptr_equal(lab->model.screen, &text_answer_screen);
     go_on_to(lab, &summary_screen);
     assert_shows(lab, AOF_QUESTION);
-    type(lab, "1y");
+    type(lab, "1Y");
     assert_contains(host.copied, AOF_QUESTION);
     const uint32_t lesson = meeting_find_subject(&lab->model, "02-save-point");
     assert_false(meeting_has_played(&lab->model, lesson));

@@ -115,7 +115,7 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     lab = resume_meeting(&location);
     assert_int_equal(get_first_lesson_record(lab)->comparison_count, 2);
     meeting_finish(&lab->model);
-    type(lab, "y");
+    type(lab, "Y");
     assert_int_equal(place_outage(&location, "retro --lang en", page, sizeof page), 0);
     assert_contains(page, "### Comparisons\n\nPersistence · Power cut at 71.6 s\n\n```text\n");
     assert_contains(page, "2,119");

@@ -124,7 +124,7 @@ static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **state)
         kill_lab(lab);
 
         lab = start_with_progress(&place, LANGUAGE_EN);
-        type(lab, "gry");
+        type(lab, "grY");
         assert_contains(host.copied, rows[i][2]);
         kill_lab(lab);
         place_remove(&place);
@@ -274,7 +274,7 @@ static void a_what_if_returns_and_reaches_the_summary(void **state)
     press(lab, KEY_CODE_ESCAPE);
     assert_ptr_equal(lab->model.screen, &conclusion_screen);
     go_on_to(lab, &summary_screen);
-    type(lab, "y");
+    type(lab, "Y");
     assert_contains(host.copied, heading);
     assert_contains(host.copied, "Study next: ");
     close_lab(lab);

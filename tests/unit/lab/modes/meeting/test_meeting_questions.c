@@ -10,9 +10,10 @@
 #include "lab/modes/meeting/planner.h"
 #include "lab/modes/search/index/search.h"
 
-#define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
-#define MAX_SUMMARY_LINES 120
-#define MAX_CLICKS        50
+#define REDIS_QUESTION         "Redis는 장애가 나면 데이터가 날아가지 않나요?"
+#define MAX_SUMMARY_LINES      120
+#define DISCORD_MAX_CHARACTERS 2000
+#define MAX_CLICKS             50
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
                                       "2. 2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?\n"
@@ -25,6 +26,46 @@ static unsigned count_occurrences(const char *text, const char *needle)
     for (; (text = strstr(text, needle)) != NULL; text++)
         count++;
     return count;
+}
+
+static size_t count_characters(const char *text)
+{
+    size_t count = 0;
+    for (; *text; text++)
+        count += (*text & 0xc0) != 0x80;
+    return count;
+}
+
+static void assert_chat_message_is_whole(struct lab *lab)
+{
+    print_message("The chat message has %zu characters:\n%s", count_characters(host.copied),
+                  host.copied);
+    assert_in_range(count_characters(host.copied), 1, DISCORD_MAX_CHARACTERS);
+    for (uint32_t i = 0; i < MEETING_LESSONS; i++) {
+        assert_contains(host.copied, meeting_of(&lab->model)->agenda.answers[i][0].question);
+        assert_contains(host.copied,
+                        meeting_of(&lab->model)->records[i].conclusions[0][LANGUAGE_KO].sentence);
+    }
+    assert_int_equal(count_occurrences(host.copied, "&step=settings"), MEETING_LESSONS);
+    assert_null(strstr(host.copied, "✓"));
+    assert_null(strstr(host.copied, "…"));
+}
+
+static void assert_long_chat_message_is_shortened(struct lab *lab)
+{
+    struct discussions *discussions = &meeting_of(&lab->model)->agenda.discussions;
+    for (; discussions->count < DISCUSSIONS_MAX; discussions->count++) {
+        struct discussion *item = &discussions->items[discussions->count];
+        text_add_repeated(&TEXT_CLEARED(item->question), 'q', ASKED_BYTES - 1);
+        text_add_repeated(&TEXT_CLEARED(item->outcome), 'a', ASKED_BYTES - 1);
+    }
+
+    type(lab, "y");
+    assert_in_range(count_characters(host.copied), 1, DISCORD_MAX_CHARACTERS);
+    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n");
+    assert_contains(host.copied, "[12] qqq");
+    assert_int_equal(count_occurrences(host.copied, "a…\n"), DISCUSSIONS_MAX);
+    discussions->count = 0;
 }
 
 /* The main loop works only while the model asks for frames. */
@@ -156,6 +197,9 @@ static void four_pasted_questions_are_answered(void **state)
     lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "gry");
     assert_fits_everywhere(lab);
+    assert_chat_message_is_whole(lab);
+    assert_long_chat_message_is_shortened(lab);
+    type(lab, "Y");
     assert_contains(host.copied, "[1] " REDIS_QUESTION "\n답한 질문: ");
     assert_contains(host.copied, "appendonly yes");
     assert_in_range(count_occurrences(host.copied, "\n"), 1, MAX_SUMMARY_LINES);

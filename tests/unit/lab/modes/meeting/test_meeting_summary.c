@@ -41,6 +41,10 @@ static void the_summary_needs_no_progress_file(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "not saved to a progress file");
     type(lab, "y");
+    assert_contains(host.copied, "[1] How do we keep Redis from losing data?\nTurn on the ");
+    assert_contains(host.copied, "#explore=persistence,question=loss&step=settings");
+    assert_null(strstr(host.copied, "third"));
+    type(lab, "Y");
     assert_contains(host.copied, "Result: 42,274 orders\n- A: 0 orders\n");
     assert_contains(host.copied, "> C: third\n");
     type(lab, "1");
@@ -199,7 +203,7 @@ static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
     assert_int_equal(place_outage(&location, "retro --lang en", output, sizeof output), 0);
     assert_contains(output, "A: (3) 8,192\n");
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
-    type(lab, "gfy");
+    type(lab, "gfY");
     assert_contains(host.copied, "How many get in?\n1. All 60,000\n");
     assert_contains(host.copied, "- A: (3) 8,192\n");
     kill_lab(lab);

@@ -77,7 +77,7 @@ static void four_topics_are_answered_in_plain_korean(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_ptr_equal(lab->model.screen, &summary_screen);
     assert_fits_everywhere(lab);
-    type(lab, "y");
+    type(lab, "Y");
     assert_contains(host.copied,
                     "결과: (4) 메시지가 전처럼 빠름\n- 민수: (4) 메시지가 전처럼 빠름 ✓\n원인: ");
     assert_contains(host.copied, "- 현우: (4) 네 요청 모두 ✓\n");
@@ -185,7 +185,7 @@ static void a_reload_keeps_what_the_host_typed(void **state)
     assert_ptr_equal(lab->model.screen, &meeting_screen);
     assert_shows(lab, "last meeting's summary");
     assert_fits_everywhere(lab);
-    type(lab, "ry");
+    type(lab, "rY");
     assert_contains(host.copied, "- A: 4,321 orders\nCause: ");
     kill_lab(lab);
     place_remove(&location);
