@@ -64,8 +64,11 @@ struct menu {
     menu_fill *fill, *parent; /* Esc returns to the parent, if there is one. */
     uint32_t parent_cursor;
     char component[NAME_BYTES], setting[MENU_KEY_BYTES];
+    char tapped[NAME_BYTES]; /* The component that a phone's list of components starts at. */
     int tab, addition, chat_change;
     bool leaving; /* The system is closed once it is saved. */
+    bool
+        shows_jobs; /* The diagram calls the components by their jobs, so a phone's menus do too. */
 
     /* The members from here on are cleared before `fill` runs. */
     char title[160], tag[100];

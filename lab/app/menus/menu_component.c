@@ -3,9 +3,12 @@
 
 #include <string.h>
 
+#include "lab/app/diagram/system.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/open/open.h"
+#include "lab/session/snapshot/job_name.h"
+#include "lab/tui/ui/text.h"
 #include "sim/engine/ascii.h"
 
 /* These rows press a key of the sandbox. No row of the settings has this value. */
@@ -54,6 +57,15 @@ static bool choose_component_row(struct model *model, struct menu *menu, const s
     return true;
 }
 
+static void append_component_title(struct text *to, const struct model *model, const char *name)
+{
+    const struct part *component = look_part(&model->look, name);
+    if (menu_of(model)->shows_jobs && component && catalog[component->kind]->role != ROLE_GROUND)
+        text_add(to, job_name_of(&model->look, component, model->language).text);
+    else
+        text_add(to, name);
+}
+
 static void fill_component_menu(struct model *model, struct menu *menu)
 {
     const enum language language = model->language;
@@ -66,12 +78,60 @@ static void fill_component_menu(struct model *model, struct menu *menu)
     append_key_row(menu, group, tr(language, "Remove", "삭제"), "Delete");
     menu_fill_settings(model, menu);
 
-    text_add(&TEXT(menu->title), model->selected);
+    append_component_title(&TEXT_CLEARED(menu->title), model, model->selected);
     menu->plan_row = plan_component_row;
     menu->choose = choose_component_row;
 }
 
-void menu_open_component(struct model *model)
+void menu_open_component(struct model *model, bool shows_jobs)
 {
+    menu_of(model)->shows_jobs = shows_jobs;
     menu_open(model, fill_component_menu);
+}
+
+/* --- The list of components ------------------------------------------------------------------- */
+
+static bool choose_listed_component(struct model *model, struct menu *menu,
+                                    const struct menu_row *row)
+{
+    const struct part *component = look_part(&model->look, row->component);
+    if (component) {
+        diagram_select(model, component);
+        menu_open_component(model, menu->shows_jobs);
+    }
+    return true;
+}
+
+/* A system may have more components than a menu has rows, so the list then starts near the tap. */
+static void fill_component_list(struct model *model, struct menu *menu)
+{
+    const struct look *snapshot = &model->look;
+    const struct part *listed[LOOK_PARTS];
+    int count = 0, tapped = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        if (strcmp(snapshot->parts[i].name, menu->tapped) == 0)
+            tapped = count;
+        if (catalog[snapshot->parts[i].kind]->role != ROLE_GROUND)
+            listed[count++] = &snapshot->parts[i];
+    }
+
+    const int first = ui_max(0, ui_min(tapped - MENU_MAX_ROWS / 4, count - MENU_MAX_ROWS));
+    for (int i = first; i < count && menu->count < MENU_MAX_ROWS; i++) {
+        const struct part *host = look_part_id(snapshot, listed[i]->machine);
+        struct menu_row *row = menu_append(menu, NULL, "", host ? host->name : NULL, 0);
+        append_component_title(&TEXT_CLEARED(row->label), model, listed[i]->name);
+        text_add(&TEXT_CLEARED(row->component), listed[i]->name);
+    }
+
+    text_add(&TEXT(menu->title), tr(model->language, "Choose a component", "구성 요소 선택"));
+    menu->cursor = (uint32_t)(tapped - first);
+    menu->choose = choose_listed_component;
+}
+
+void menu_open_component_list(struct model *model, const char *first, bool shows_jobs)
+{
+    struct menu *menu = menu_of(model);
+    menu->shows_jobs = shows_jobs;
+    text_add(&TEXT_CLEARED(menu->tapped), first);
+    menu_open(model, fill_component_list);
 }

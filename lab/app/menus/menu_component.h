@@ -1,11 +1,14 @@
-/* The menu that a tap on a component opens on a phone. */
+/* The menus that a tap on the diagram opens on a phone. */
 #ifndef LAB_APP_MENUS_MENU_COMPONENT_H
 #define LAB_APP_MENUS_MENU_COMPONENT_H
 
 #include "lab/app/menus/menu.h"
 
-/* Lists the selected component's recovery, faults and settings. */
-void menu_open_component(struct model *model);
+/* Lists the selected component's recovery, faults and settings. `shows_jobs` is as in struct menu.
+ */
+void menu_open_component(struct model *model, bool shows_jobs);
+/* Lists the components, each of which opens that menu. The one named `first` is highlighted. */
+void menu_open_component_list(struct model *model, const char *first, bool shows_jobs);
 
 /* The menus that it shares its rows with. */
 menu_fill menu_fill_faults, menu_fill_settings;

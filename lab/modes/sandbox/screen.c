@@ -153,7 +153,7 @@ static void click_world_component(struct model *model, const struct part *compon
         diagram_select(model, component);
 
     if (model->columns < CANVAS_PHONE_COLUMNS)
-        menu_open_component(model);
+        world_open_component_menu(model);
     else if (was_selected)
         keys_open_selected(model);
 }
@@ -165,6 +165,7 @@ const struct screen world_screen = {.name = "world",
                                     .draw = view_world,
                                     .keys = keys,
                                     .component_clicked = click_world_component,
+                                    .item_clicked = world_open_component_list,
                                     .list_menu = world_list_phone_menu,
                                     .step = diagram_move_selection,
                                     .seek = keys_seek,

@@ -38,7 +38,7 @@ static void plan_replacing_call_target(struct plan *plan, const struct suggestio
 
 /* Fills `suggested_plan` and returns the button's label, which lasts until the next call.  Returns
  * NULL if there is nothing to run. */
-static const char *build_suggested_plan(const struct model *model)
+static const char *build_suggested_plan(const struct model *model, bool shows_jobs)
 {
     static struct frame_context frame; /* It is too large for the stack. */
     if (!model_world(model))
@@ -47,7 +47,7 @@ static const char *build_suggested_plan(const struct model *model)
     frame_context_init_comparison(&frame);
     if (frame.sides > 1) /* A comparison has no caption that could give the reason. */
         return NULL;
-    const struct suggestion suggestion = suggestion_choose(&frame);
+    const struct suggestion suggestion = suggestion_choose(&frame, shows_jobs);
     if (suggestion.action == SUGGEST_NOTHING ||
         (suggestion.can_wait && fault_key_applies(model, FAULT_KEY_RECOVER)))
         return NULL;
@@ -63,12 +63,13 @@ static const char *build_suggested_plan(const struct model *model)
 
 bool suggestion_is_offered(const struct model *model)
 {
-    return build_suggested_plan(model) != NULL;
+    return build_suggested_plan(model, false) != NULL;
 }
 
-bool suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *area)
+bool suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *area,
+                     bool shows_jobs)
 {
-    const char *label = build_suggested_plan(model);
+    const char *label = build_suggested_plan(model, shows_jobs);
     if (!label)
         return false;
 
@@ -83,7 +84,7 @@ bool suggestion_draw(const struct model *model, struct canvas *canvas, struct re
 
 static void run_suggestion(struct model *model)
 {
-    if (build_suggested_plan(model))
+    if (suggestion_is_offered(model))
         building_apply_plan(model, &suggested_plan);
 }
 

@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "lab/app/view/fact_text.h"
+#include "lab/session/snapshot/job_name.h"
 #include "sim/net/sql.h"
 
 struct scene {
     struct frame_context *frame;
     const struct look *snapshot;
     struct described_cause cause; /* The one that the caption names. */
+    bool shows_jobs;
 };
 
 typedef struct suggestion suggestion_rule(const struct scene *scene, const struct part *component);
@@ -27,6 +29,16 @@ static const char *metric_text_of(const struct scene *scene, const struct part *
 {
     const struct figure *figure = look_figure_of(scene->snapshot, component, metric);
     return figure && figure->known && !figure->hidden ? figure->value.words : "";
+}
+
+/* Returns the title that the component has in the diagram. */
+static const char *title_of(const struct scene *scene, const struct part *component)
+{
+    if (!scene->shows_jobs)
+        return component->name;
+    const enum language language = scene->frame->model->language;
+    return frame_context_print(scene->frame, "%s",
+                               job_name_of(scene->snapshot, component, language).text);
 }
 
 static bool is_component_running(const struct scene *scene, const struct part *component)
@@ -94,10 +106,11 @@ static const char *sentinels_of(const struct scene *scene, const struct part *re
 static struct suggestion suggest_redirect(const struct scene *scene, const struct part *caller,
                                           const struct part *from, const struct part *to)
 {
-    return (struct suggestion){
-        SUGGEST_REDIRECT,
-        SUGGESTION_TEXT("Point %s at %s", "%s의 접속 대상 변경: %s", caller->name, to->name),
-        .component = caller->name, .old_target = from->name, .new_target = to->name};
+    return (struct suggestion){SUGGEST_REDIRECT,
+                               SUGGESTION_TEXT("Point %s at %s", "%s의 접속 대상 변경: %s",
+                                               title_of(scene, caller), title_of(scene, to)),
+                               .component = caller->name, .old_target = from->name,
+                               .new_target = to->name};
 }
 
 static struct suggestion suggest_new_master(const struct scene *scene, const struct part *caller)
@@ -122,7 +135,7 @@ static struct suggestion suggest_new_master(const struct scene *scene, const str
     if (!sentinels[0])
         return suggest_redirect(scene, caller, redis, master);
     return SUGGEST(SUGGESTION_TEXT("Connect %s through Sentinel",
-                                   "%s의 접속을 Sentinel 경유로 변경", caller->name),
+                                   "%s의 접속을 Sentinel 경유로 변경", title_of(scene, caller)),
                    "set %s via=%s", caller->name, sentinels);
 }
 
@@ -137,7 +150,7 @@ static struct suggestion suggest_redis_promotion(const struct scene *scene,
         sentinels_of(scene, replica, &reported)[0])
         return NO_SUGGESTION;
     return SUGGEST(SUGGESTION_TEXT("Promote %s (REPLICAOF NO ONE)", "%s 승격 (REPLICAOF NO ONE)",
-                                   replica->name),
+                                   title_of(scene, replica)),
                    "tell %s REPLICAOF NO ONE", replica->name);
 }
 
@@ -169,8 +182,8 @@ static struct suggestion suggest_database_failover(const struct scene *scene,
     for (uint32_t i = 0; i < scene->snapshot->part_count; i++) {
         const struct part *other = &scene->snapshot->parts[i];
         if (other->family == database->family && is_component_running(scene, other))
-            return SUGGEST(SUGGESTION_TEXT("Promote %s", "%s 승격", other->name), "promote %s",
-                           other->name);
+            return SUGGEST(SUGGESTION_TEXT("Promote %s", "%s 승격", title_of(scene, other)),
+                           "promote %s", other->name);
     }
     return NO_SUGGESTION;
 }
@@ -186,9 +199,9 @@ static struct suggestion suggest_health_checks(const struct scene *scene,
             (scene->cause.reason == REASON_UNAVAILABLE ||
              scene->cause.reason == REASON_PARTITION) &&
             !look_setting(snapshot, balancer, "check") && !look_is_nginx(snapshot, balancer))
-            return SUGGEST(
-                SUGGESTION_TEXT("Enable health checks on %s", "%s 헬스 체크 켜기", balancer->name),
-                "set %s check=yes", balancer->name);
+            return SUGGEST(SUGGESTION_TEXT("Enable health checks on %s", "%s 헬스 체크 켜기",
+                                           title_of(scene, balancer)),
+                           "set %s check=yes", balancer->name);
     }
     return NO_SUGGESTION;
 }
@@ -222,16 +235,17 @@ static struct suggestion suggest_for_cause(const struct scene *scene, const stru
     if (server != scene->cause.component)
         return NO_SUGGESTION;
 
+    const char *title = title_of(scene, server);
     if (reason == REASON_OLD_MASTER && !look_setting(scene->snapshot, server, "follow_failover"))
         return SUGGEST(
-            SUGGESTION_TEXT("Make %s follow failovers", "%s에서 페일오버 따라가기", name),
+            SUGGESTION_TEXT("Make %s follow failovers", "%s에서 페일오버 따라가기", title),
             "set %s follow_failover=yes", name);
     if (reason == REASON_HALF_OPEN && !detects_dead_broker(scene->snapshot, server))
         return SUGGEST(SUGGESTION_TEXT("Enable TCP keepalive (10 s) on %s",
-                                       "%s TCP keepalive 켜기 (10초)", name),
+                                       "%s TCP keepalive 켜기 (10초)", title),
                        "set %s so_keepalive=yes tcp_keepidle=10s", name);
     if (reason == REASON_THREADS && needs_more_threads(scene->snapshot, server))
-        return SUGGEST(SUGGESTION_TEXT("Give %s %s threads", "%s의 스레드를 %s개로 늘리기", name,
+        return SUGGEST(SUGGESTION_TEXT("Give %s %s threads", "%s의 스레드를 %s개로 늘리기", title,
                                        frame_context_count(scene->frame, threads)),
                        "set %s maxThreads=%lld", name, threads);
     if (reason == REASON_NO_BROKER)
@@ -247,10 +261,11 @@ static struct suggestion suggest_session_list(const struct scene *scene,
 {
     if (!sql_is_database(database->kind) || look_number(scene->snapshot, database, "waiting") < 2)
         return NO_SUGGESTION;
-    return SUGGEST(
-        SUGGESTION_TEXT("List the sessions on %s", "%s의 세션 목록 보기", database->name),
-        "tell %s %s", database->name,
-        database->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity" : "SHOW PROCESSLIST");
+    return SUGGEST(SUGGESTION_TEXT("List the sessions on %s", "%s의 세션 목록 보기",
+                                   title_of(scene, database)),
+                   "tell %s %s", database->name,
+                   database->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity"
+                                                   : "SHOW PROCESSLIST");
 }
 
 /* A Redis that is only read stays empty, so no fault could lose anything. */
@@ -269,20 +284,21 @@ static struct suggestion suggest_writes(const struct scene *scene, const struct 
         look_number(snapshot, component, "pool_idle"))
         return NO_SUGGESTION;
 
-    struct suggestion suggestion = SUGGEST(
-        SUGGESTION_TEXT("Make %s write instead", "%s의 요청을 쓰기로 변경", component->name),
-        "set %s calls_op=set", component->name);
+    struct suggestion suggestion =
+        SUGGEST(SUGGESTION_TEXT("Make %s write instead", "%s의 요청을 쓰기로 변경",
+                                title_of(scene, component)),
+                "set %s calls_op=set", component->name);
     suggestion.can_wait = true;
     return suggestion;
 }
 
-struct suggestion suggestion_choose(struct frame_context *frame)
+struct suggestion suggestion_choose(struct frame_context *frame, bool shows_jobs)
 {
     static suggestion_rule *const rules[] = {suggest_for_cause,       suggest_new_master,
                                              suggest_redis_promotion, suggest_database_failover,
                                              suggest_health_checks,   suggest_session_list,
                                              suggest_writes};
-    struct scene scene = {frame, .snapshot = frame->looks[0]};
+    struct scene scene = {frame, .snapshot = frame->looks[0], .shows_jobs = shows_jobs};
     const struct part *client = caption_find_affected_client(scene.snapshot);
     if (client)
         scene.cause =

@@ -18,6 +18,6 @@ struct suggestion {
 };
 
 /* Returns the most urgent one, whose action may be SUGGEST_NOTHING. */
-struct suggestion suggestion_choose(struct frame_context *frame);
+struct suggestion suggestion_choose(struct frame_context *frame, bool shows_jobs);
 
 #endif

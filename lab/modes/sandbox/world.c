@@ -87,7 +87,7 @@ static int draw_phone_caption(struct frame_context *stage, struct canvas *canvas
     return rows + below.rows;
 }
 
-/* Returns the height, which stays while the detail comes and goes, so the diagram does not jump. */
+/* Returns the height, which includes an empty detail, so that the diagram does not jump. */
 static int caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     if (canvas->phone)
@@ -102,6 +102,15 @@ static int caption_draw(struct frame_context *stage, struct canvas *canvas, stru
         caption.detail = tr(model->language, "Press " UI_YOU("Space") " to start the simulation.",
                             UI_YOU("Space") "를 누르면 시뮬레이션이 시작됩니다.");
     }
+    /* A low screen makes room for the report by moving the detail behind a short headline. */
+    const bool is_joined = report.exists && canvas->rows < LIVE_GAP_ROWS &&
+                           ui_width(caption.headline) + 1 + ui_width(caption.detail) <= columns;
+    if (is_joined) {
+        caption.headline =
+            frame_context_print(stage, "%s " UI_TEXT("%s"), caption.headline, caption.detail);
+        caption.detail = "";
+    }
+
     int row = body.row + 1 + (caption.detail[0] != 0);
     live_caption(canvas, &body, caption.headline, caption.detail);
     if (!report.exists)
@@ -109,14 +118,22 @@ static int caption_draw(struct frame_context *stage, struct canvas *canvas, stru
 
     for (int i = 0; i < FAULT_REPORT_ROWS; i++)
         ui_text(canvas, row + i, body.column, 0, i ? STYLE_TEXT : STYLE_STRONG, report.lines[i]);
-    return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS;
+    return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS - is_joined;
+}
+
+/* A low screen has the status row only while it reports a problem. */
+static bool needs_status_row(const struct frame_context *stage, const struct canvas *canvas)
+{
+    const struct system_status *status = &stage->model->look.status;
+    return canvas->phone || canvas->rows >= LIVE_GAP_ROWS || status_is_wrong(status) ||
+           ui_utilization_style(status->values[STATUS_CAPACITY], 100) != STYLE_FLOW;
 }
 
 static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *canvas,
-                                 struct rect area)
+                                 struct rect area, bool shows_jobs)
 {
     const int end = area.column + area.columns, row = area.row + area.rows / 2;
-    const bool has_suggestion = suggestion_draw(stage->model, canvas, &area);
+    const bool has_suggestion = suggestion_draw(stage->model, canvas, &area, shows_jobs);
 
     /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
     if (canvas->columns < CHROME_NARROW_COLUMNS) {
@@ -128,7 +145,8 @@ static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *can
     live_draw_fault_buttons(stage, canvas, area, !has_suggestion, SANDBOX_BUTTONS - has_suggestion);
 }
 
-static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
+/* Returns whether the diagram shows jobs. */
+static bool system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     const struct model *model = stage->model;
     const struct map_options options = {
@@ -137,10 +155,11 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
     live_panel_make(&panel, stage, 0, NULL);
     panel.clock = live_clock(stage);
 
+    const int status_rows = needs_status_row(stage, canvas);
     struct live_content content = {.caption_rows = caption_draw(stage, canvas, body),
                                    .panel = &panel,
-                                   .table_rows = 1 + panels_count_compact_rows(stage),
-                                   .spaced_table_rows = 1 + panels_count_full_rows(stage),
+                                   .table_rows = status_rows + panels_count_compact_rows(stage),
+                                   .spaced_table_rows = status_rows + panels_count_full_rows(stage),
                                    .has_buttons = !canvas->phone,
                                    .message_rows = live_foot_rows(model, canvas)};
 
@@ -163,19 +182,22 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
     content.full_picture_rows = heights.full;
 
     struct live_layout layout = live_layout_divide(canvas, body, &content);
-    sandbox_draw_system(stage, canvas, layout.areas[LIVE_PICTURE], &options);
+    const bool shows_jobs =
+        sandbox_draw_system(stage, canvas, layout.areas[LIVE_PICTURE], &options);
     panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
-    live_panel_draw_status(stage, canvas, live_take_rows(&layout.areas[LIVE_TABLE], 1), &panel);
+    if (status_rows)
+        live_panel_draw_status(stage, canvas, live_take_rows(&layout.areas[LIVE_TABLE], 1), &panel);
     panels_draw(stage, canvas, layout.areas[LIVE_TABLE]);
     if (canvas->phone) {
         struct rect area = live_take_last_rows(&body, TAP_ROWS);
-        suggestion_draw(model, canvas, &area);
+        suggestion_draw(model, canvas, &area, shows_jobs);
     } else {
-        draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS]);
+        draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS], shows_jobs);
     }
+    return shows_jobs;
 }
 
-void view_world(const struct model *model, struct canvas *canvas)
+bool world_draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context stage; /* It is too large for the stack. */
     struct live_header header = {tr(model->language, "Sandbox", "샌드박스"),
@@ -203,5 +225,22 @@ void view_world(const struct model *model, struct canvas *canvas)
     else if (!look_has_process(&model->look))
         empty_draw(model, canvas, body);
     else
-        system_draw(&stage, canvas, body);
+        return system_draw(&stage, canvas, body);
+    return false;
+}
+
+void view_world(const struct model *model, struct canvas *canvas)
+{
+    world_draw(model, canvas);
+    if (canvas->phone)
+        world_share_small_targets(canvas);
+}
+
+bool world_shows_jobs(const struct model *model)
+{
+    struct canvas canvas;
+    const bool shows_jobs =
+        canvas_init(&canvas, model->rows, model->columns) && world_draw(model, &canvas);
+    canvas_release(&canvas);
+    return shows_jobs;
 }

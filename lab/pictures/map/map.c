@@ -265,7 +265,7 @@ int map_find_complete_height(struct frame_context *frame, int columns, int min_r
     return height;
 }
 
-void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
+bool map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options)
 {
     size_t used = frame->used;
@@ -279,6 +279,7 @@ void map_show(struct frame_context *frame, struct canvas *canvas, struct rect ar
     }
     if (!canvas->parts) /* The recorded callout areas still point to the frame's strings. */
         frame_context_rewind(frame, used);
+    return options->is_concise && !map->names_only && !(map->folds & FOLD_IDENTIFIERS);
 }
 
 static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)

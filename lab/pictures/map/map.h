@@ -29,8 +29,9 @@ struct map_options {
     void (*edit)(struct frame_context *frame, const struct part *part, struct ui_box *box);
 };
 
-/* Draws the system into any area.  A click on a component is a SPOT_PART. */
-void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
+/* Draws the system into any area.  A click on a component is a SPOT_PART. Returns whether
+ * the titles are the components' jobs instead of their identifiers. */
+bool map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options);
 /* Returns the rows that map_show uses of an area with `columns` and `max_rows`. Faults and
  * changing numbers do not change it. */

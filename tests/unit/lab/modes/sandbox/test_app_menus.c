@@ -127,10 +127,10 @@ static void enter_fails_over_and_keeps_the_other_targets(void **state)
     tab_to(lab, "cache");
     type(lab, "x");
     pass(lab, SECOND_NS);
-    assert_shows(lab, "Promote copy");
+    assert_shows(lab, "Promote Redis replica");
     press(lab, KEY_CODE_ENTER);
     pass(lab, SECOND_NS);
-    assert_shows(lab, "Point web at copy");
+    assert_shows(lab, "Point web at promoted Redis");
     press(lab, KEY_CODE_ENTER);
     assert_true(has_setting_value(lab, "web", "calls", "copy,api"));
     assert_false(look_part(&lab->model.look, "cache")->up);

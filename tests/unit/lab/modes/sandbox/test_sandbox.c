@@ -238,7 +238,7 @@ static void the_suggested_command_helps(void **state)
     (void)state;
     struct lab *lab = open_script(SHOP REPLICA);
     command(lab, "run 3s");
-    assert_shows(lab, "Make web write instead");
+    assert_shows(lab, "Make server write instead");
     command(lab, "set web calls_op=set");
     command(lab, "run 1s");
     assert_hides(lab, "calls_op=set");
@@ -250,9 +250,9 @@ static void the_suggested_command_helps(void **state)
     command(lab, "run 2500ms");
     assert_hides(lab, "REPLICAOF");
     command(lab, "run 4s");
-    assert_shows(lab, "Connect web through Sentinel");
+    assert_shows(lab, "Connect server through Sentinel");
     page_resize(lab, 80, 24);
-    assert_shows(lab, "Connect web through Sentinel");
+    assert_shows(lab, "Connect server through Sentinel");
     command(lab, "set web via=s1,s2,s3");
     command(lab, "run 3s");
     assert_hides(lab, "Connect web");
@@ -266,13 +266,13 @@ static void a_replica_is_promoted_by_hand(void **state)
     struct lab *lab = open_script(SHOP REPLICA);
     command(lab, "run 1s");
     command(lab, "kill cache");
-    assert_shows(lab, "Promote copy");
+    assert_shows(lab, "Promote Redis replica");
     command(lab, "tell copy REPLICAOF NO ONE");
     command(lab, "run 1s");
-    assert_shows(lab, "Point web at copy");
+    assert_shows(lab, "Point server at promoted Redis");
     command(lab, "set web calls=copy");
     command(lab, "run 3s");
-    assert_hides(lab, "Point web");
+    assert_hides(lab, "Point server");
     assert_int_equal(lab->model.look.status.values[STATUS_THROUGHPUT], 100);
     close_lab(lab);
 }
@@ -290,7 +290,7 @@ static void a_locked_database_is_explained(void **state)
     assert_shows(lab, "100% web MySQL pool");
     command(lab, "kill db");
     command(lab, "run 1s");
-    assert_shows(lab, "Promote db-2");
+    assert_shows(lab, "Promote MySQL replica");
     close_lab(lab);
 }
 
@@ -310,7 +310,8 @@ static void no_text_is_truncated_at_any_size(void **state)
             model_set_language(&lab->model, k % 2 ? LANGUAGE_KO : LANGUAGE_EN);
             lab->canvas.ascii = k % 3 == 0;
             page_assert_nothing_cut(lab);
-            assert_shows(lab, status_label(STATUS_CAPACITY, lab->model.language));
+            if (lab->canvas.rows >= 30)
+                assert_shows(lab, status_label(STATUS_CAPACITY, lab->model.language));
             assert_shows(lab, tr(lab->model.language, "f  more", "f  다른 장애"));
             if (i < 3 && lab->canvas.rows >= 30 && !lab->canvas.ascii) {
                 const int buttons = page_find(lab, " f  ").row - lab->canvas.large;

@@ -5,6 +5,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/main/open.h"
 #include "lab/modes/sandbox/list/screen.h"
+#include "lab/modes/sandbox/screen.h"
 
 enum { SIZES = 3 };
 static const struct rect sizes[SIZES] = {{0, 0, 24, 80}, {0, 0, 40, 120}, {0, 0, 40, 44}};
@@ -23,7 +24,7 @@ static void draw_sandbox(struct lab *lab, struct rect size)
 {
     page_resize(lab, size.columns, size.rows);
     canvas_clear(&lab->canvas);
-    lab->model.screen->draw(&lab->model, &lab->canvas);
+    world_draw(&lab->model, &lab->canvas);
 
     struct text text = TEXT(screen);
     for (int row = 0; row < size.rows; row++) {
@@ -154,10 +155,28 @@ static void a_chat_on_shared_hosts_shows_each_job_and_host(void **state)
     close_lab(lab);
 }
 
+static void the_largest_system_leaves_a_blank_row_at_80x24(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = page_open(language, 80, 24);
+        assert_true(open_word(&lab->model, "spring-chat"));
+        run_command(lab, "run", "3s");
+        type(lab, "!");
+        run_command(lab, "power-cut", "redis-1");
+        run_command(lab, "run", "30s");
+        assert_shows(lab, tr(language, "downtime about", "중단 시간 약"));
+        assert_hides(lab, tr(language, "capacity used", "사용률"));
+        assert_true(canvas_is_blank(&lab->canvas, page_find(lab, " f  ").row - 1, 0));
+        close_lab(lab);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_chat_on_shared_hosts_shows_each_job_and_host),
+        cmocka_unit_test(the_largest_system_leaves_a_blank_row_at_80x24),
         cmocka_unit_test(no_power_cut_moves_or_hides_a_box_of_a_built_in_world)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -32,18 +32,47 @@ static void tap_back(struct lab *lab)
     page_click_on(lab, "‹");
 }
 
-static void tap_component(struct lab *lab, const char *name)
+/* Returns a target of the diagram that several components share. Every target must fit a finger. */
+static struct spot find_shared_target(struct lab *lab)
 {
+    struct spot shared = {0};
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++) {
-        const int row = i / lab->canvas.columns, column = i % lab->canvas.columns;
-        if (spot_is(canvas_spot_at(&lab->canvas, row, column), spot_part(name))) {
-            page_click(lab, row, column);
-            break;
-        }
+        const struct spot spot =
+            canvas_spot_at(&lab->canvas, i / lab->canvas.columns, i % lab->canvas.columns);
+        if (spot.kind == SPOT_PART || spot.kind == SPOT_ITEM)
+            assert_target(lab, spot);
+        if (spot.kind == SPOT_ITEM)
+            shared = spot;
+    }
+    return shared;
+}
+
+static void tap_listed_component(struct lab *lab, const char *name)
+{
+    const struct menu *menu = menu_of(&lab->model);
+    int row = 0;
+    assert_fits_phones(lab, "menu");
+    while (row < (int)menu->count && strcmp(menu->rows[row].component, name) != 0)
+        row++;
+    assert_true(row < (int)menu->count);
+
+    menu_step(&lab->model, row - (int)menu->cursor);
+    view_render(&lab->model, &lab->canvas);
+    tap(lab, spot_row(0));
+}
+
+static void tap_component(struct lab *lab, const char *name)
+{
+    const struct spot shared = find_shared_target(lab);
+    if (find_target(lab, spot_part(name)) >= 0) {
+        tap(lab, spot_part(name));
+    } else {
+        tap(lab, shared);
+        tap_listed_component(lab, name);
     }
     assert_fits_phones(lab, "menu");
-    assert_string_equal(menu_of(&lab->model)->title, name);
+    assert_string_equal(lab->model.selected, name);
 }
 
 static struct lab *build_web_server(void)
@@ -183,10 +212,14 @@ static void the_ready_made_systems_and_their_menus_fit(void **state)
         screen_step(&lab->model, -READY_MADE_SYSTEMS);
         screen_step(&lab->model, row);
         press(lab, KEY_CODE_ENTER);
-        char selected[NAME_BYTES];
+        char selected[NAME_BYTES], title[LINE_BYTES];
         text_add(&TEXT(selected), lab->model.selected);
         drive_play(&lab->model, true);
         pass(lab, 2 * SECOND_NS);
+        for (int rows = PHONE_ROWS; rows < TALL_PHONE_ROWS; rows++) {
+            page_resize(lab, PHONE_COLUMNS, rows);
+            find_shared_target(lab);
+        }
         assert_fits_phones(lab, "world");
 
         for (uint32_t i = 0; i < lab->model.look.part_count; i++) {
@@ -194,7 +227,9 @@ static void the_ready_made_systems_and_their_menus_fit(void **state)
             if (!catalog[component->kind]->process)
                 continue;
             tap_component(lab, component->name);
+            text_add(&TEXT_CLEARED(title), menu_of(&lab->model)->title);
             tap_back(lab);
+            assert_shows(lab, title);
         }
         tap_component(lab, selected);
         tap_back(lab);
