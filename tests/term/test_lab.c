@@ -116,7 +116,7 @@ static void larger_and_too_small(void **state)
     vt_resize(vt, 4, 30);
     vt_wait_for(vt, "30x4");
     vt_resize(vt, 24, 80);
-    vt_wait_for(vt, "사용률");
+    vt_wait_for(vt, "지연 시간 p99");
     vt_send(vt, "q");
     vt_wait_for(vt, "s 샌드박스");
     quit_by(vt, "q");
