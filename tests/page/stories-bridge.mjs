@@ -75,7 +75,7 @@ export default {
   async 'bridge: the sandbox shares its run, and the theme follows the system'({open, profile}) {
     const tab = await open('#list=sandbox', await profile({...CLIPBOARD, colorScheme: 'dark'}));
     await reads(tab, 'Sandbox');
-    await tab.press('1', 'capacity used');
+    await tab.press('1', 'Latency p99');
     await until(() => /#[a-z-]+$/.test(tab.page.url()), () => `no world in ${tab.page.url()}`);
     await tab.page.click('#share');
     await tab.page.getByRole('status').getByText('Copied').waitFor();

@@ -113,7 +113,7 @@ static void click_row(const char *keys, const char *row, const char *expected)
 static void list_rows_can_be_clicked(void **state)
 {
     (void)state;
-    click_row("s", "One web server", "capacity used");
+    click_row("s", "One web server", "Latency p99");
     click_row("c1", "Posts fail", "Acknowledge");
 }
 
