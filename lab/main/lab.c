@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/address_messages.h"
 #include "lab/app/open/open.h"
 #include "lab/base/words/printable.h"
 #include "lab/main/page_bridge.h"
@@ -164,6 +165,8 @@ static bool open_first(struct model *model, const struct lab_options *options,
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);
+    if (home && address)
+        address_report_unused(model, address);
     if (home)
         return true;
     if (options->open)

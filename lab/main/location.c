@@ -1,5 +1,6 @@
 /* Gives each screen the address and the title that lead back to it. See page_bridge.h. */
 #include "lab/app/building/building.h"
+#include "lab/app/open/address_messages.h"
 #include "lab/app/input/keys.h"
 #include "lab/main/modes.h"
 #include "lab/main/open.h"
@@ -76,10 +77,15 @@ void location_go(struct model *model, const char *link)
     struct address address;
     address_read(link, &address);
     model->overlay = OVERLAY_NONE;
+    if (address.language_told)
+        model->language = address.language;
 
-    for (const struct mode *const *mode = modes; *mode; mode++)
-        if ((*mode)->follow_address && (*mode)->follow_address(model, &address))
+    for (const struct mode *const *mode = modes; *mode; mode++) {
+        if ((*mode)->follow_address && (*mode)->follow_address(model, &address)) {
+            address_report_unused(model, &address);
             return;
+        }
+    }
     if (location_leave_screen(model))
         open_address(model, &address);
 }

@@ -64,13 +64,14 @@ static void open_list(struct model *model, const struct address *address)
             if (strcmp(address->list, list->name) != 0)
                 continue;
             screen_enter(model, list->screen->name, 0);
+            address_mark_used(model, ADDRESS_LIST);
             if (list->restore && model->screen == list->screen)
                 list->restore(model, address);
         }
     }
 }
 
-bool open_address(struct model *model, const struct address *address)
+static bool open_address_in_mode(struct model *model, const struct address *address)
 {
     const struct mode *mode = open_find_claiming_mode(address);
     if (mode) {
@@ -88,8 +89,18 @@ bool open_address(struct model *model, const struct address *address)
         return false;
     }
 
+    address_mark_used(model, ADDRESS_NAME);
     const struct mode_target target = {.name = address->name, .path = path, .address = address};
     const bool opened = modes_find_by_path(path, shelf)->open(model, &target);
     free(path);
+    return opened;
+}
+
+bool open_address(struct model *model, const struct address *address)
+{
+    const bool opened = open_address_in_mode(model, address);
+
+    /* If nothing has opened, the reason is all that matters. */
+    address_report_unused(model, opened ? address : &(struct address){0});
     return opened;
 }

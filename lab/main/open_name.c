@@ -18,9 +18,19 @@ int open_name_command(const char *name, unsigned item, const struct launcher *la
     char *path = options.plain && name ? open_resolve_path(name, &shelf) : NULL;
     const struct mode *mode = path ? modes_find_by_path(path, shelf) : NULL;
 
+    struct mode_target target = {.name = name, .path = path};
+    struct launcher linked = *launcher;
+    struct address address;
+    if (name && address_is_link(name)) {
+        address_read(name, &address);
+        target.address = &address;
+        if (address.language_told)
+            linked.options.language = address.language;
+    }
+
     int status;
     if (mode && mode->run_plain)
-        status = mode->run_plain(&(struct mode_target){.name = name, .path = path}, launcher);
+        status = mode->run_plain(&target, &linked);
     else
         status = launcher->run(&options);
     free(path);

@@ -9,4 +9,12 @@ void address_report_unknown(struct model *model, const char *name);
 /* This is for a link whose results are compared with those of other people. */
 void address_warn_version_mismatch(struct model *model, const struct address *address);
 
+/* While a mode opens an address, it names the parts that it has used, as a set of address_key. */
+void address_mark_used(struct model *model, unsigned keys);
+/* Adds a notice about all other parts to the message, and forgets the marks. */
+void address_report_unused(struct model *model, const struct address *address);
+/* Prints that notice for a mode that replaces the lab under --plain, and uses only the name.
+ * `address` may be NULL. */
+void address_print_unused(const struct address *address, enum language language);
+
 #endif

@@ -14,6 +14,37 @@
 /* This `step=` opens the steps of an answer's recommended option, or a lesson's At work. */
 #define ADDRESS_SETTINGS_STEP "settings"
 
+/* The kinds of parts that an address can have. They are bits, so that they form sets. */
+enum address_key {
+    ADDRESS_INVALID = 0, /* The part is unknown, has an invalid value or is overridden. */
+    ADDRESS_NAME = 1 << 0,
+    ADDRESS_RUN = 1 << 1,
+    ADDRESS_MEETING = 1 << 2,
+    ADDRESS_EXPLORE = 1 << 3,
+    ADDRESS_DRILL = 1 << 4,
+    ADDRESS_COMPARE = 1 << 5,
+    ADDRESS_VERSION = 1 << 6,
+    ADDRESS_SEED = 1 << 7,
+    ADDRESS_STEP = 1 << 8,
+    ADDRESS_LIST = 1 << 9,
+    ADDRESS_PART = 1 << 10,
+    ADDRESS_QUESTION = 1 << 11,
+    ADDRESS_ROUND = 1 << 12,
+    ADDRESS_TOUR = 1 << 13,
+    ADDRESS_STOP = 1 << 14,
+    ADDRESS_LEVEL = 1 << 15,
+    ADDRESS_CHANGES = 1 << 16,
+    ADDRESS_EMBED = 1 << 17,
+    ADDRESS_LANGUAGE = 1 << 18
+};
+
+#define ADDRESS_MAX_PARTS 24
+
+struct address_part {
+    enum address_key key;
+    char text[40]; /* The start of the decoded part, for a notice. */
+};
+
 struct address {
     char name[ADDRESS_NAME_BYTES]; /* Percent-decoded and in lower case, or "" if absent. */
     const char *run; /* The encoded run, which points into the parsed string, or NULL if absent. */
@@ -39,13 +70,17 @@ struct address {
     bool embed;
     bool language_told;
     enum language language;
+    /* The parts in their order, without the parameters that websites add for tracking. */
+    struct address_part parts[ADDRESS_MAX_PARTS];
+    uint32_t part_count;
+    bool has_escaped_ampersand; /* It was copied from HTML, and its `&amp;` were read as `&`. */
 };
 
 /* Returns whether the argument starts with `#` or is a full URL, and no file has that name. */
 bool address_is_link(const char *argument);
 /* Appends the first address in pasted text, from its `#` on. Returns false if there is none. */
 bool address_extract(struct text *to, const char *pasted, size_t bytes);
-/* Parses an address. Unknown parameters are ignored, because websites add their own to links. */
+/* Parses an address. Parts that it cannot read are only listed in `parts`. */
 void address_read(const char *link, struct address *address);
 /* Decodes the next byte of percent-encoded text and advances *at, which must be before `end`. */
 char address_decode_byte(const char **at, const char *end);

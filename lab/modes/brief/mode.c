@@ -1,6 +1,7 @@
 /* The row of System design in the table of modes. */
 #include "lab/modes/brief/mode.h"
 
+#include "lab/app/open/address_messages.h"
 #include "lab/modes/brief/rules/brief.h"
 #include "lab/modes/brief/screen.h"
 
@@ -24,16 +25,29 @@ static bool brief_mode_open(struct model *model, const struct mode_target *targe
     if (!design_screen_open(model, target->path))
         return false;
 
-    if (address)
-        level_follow_link(model, address->level, address->has_changes ? address->changes : NULL);
-    else
+    if (!address) {
         level_follow_link(model, target->item, NULL);
+    } else if (address->level && model->screen == &level_screen) {
+        address_mark_used(model, ADDRESS_LEVEL | ADDRESS_CHANGES);
+        level_follow_link(model, address->level, address->has_changes ? address->changes : NULL);
+    }
     return true;
 }
 
 static int brief_mode_run_plain(const struct mode_target *target, const struct launcher *launcher)
 {
+    char discarded[1];
+    struct brief *brief = brief_open(target->path, LANGUAGE_EN, &TEXT(discarded));
+    const bool has_levels = brief && brief->levels;
+    brief_close(brief);
+    if (has_levels) {
+        struct lab_options options = launcher->options;
+        options.file = target->name;
+        return launcher->run(&options);
+    }
+
     char *arguments[] = {"brief", (char *)target->path, NULL};
+    address_print_unused(target->address, launcher->options.language);
     return brief_command(2, arguments, launcher);
 }
 

@@ -20,6 +20,7 @@ static bool embed_mode_open_address(struct model *model, const struct address *a
     uint32_t at = 0;
     char *path = address->run ? NULL : address_content_path(address, &shelf);
     bool is_lesson_loaded = path && shelf == SHELF_LESSONS && home_folder(model, path, &at);
+    address_mark_used(model, ADDRESS_EMBED | (address->run ? ADDRESS_RUN : ADDRESS_NAME));
     if (address->run)
         linked_run_open(model, address);
     else if (!path)

@@ -1,6 +1,7 @@
 /* Connects a tour's stop with its address. See location.h. */
 #include "lab/modes/explore/location.h"
 
+#include "lab/app/open/address_messages.h"
 #include "lab/modes/explore/fixes/fixes.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
@@ -23,6 +24,7 @@ void explore_restore_tour_stop(struct model *model, const struct address *addres
     if (!explore_is_shown(model) || !explore->tour || !address->stop ||
         address->stop > (uint32_t)explore->tour->stop_count)
         return;
+    address_mark_used(model, ADDRESS_STOP);
     struct explore_position position = explore->position;
     position.stop = (int)address->stop - 1;
     const bool requires_choice =

@@ -1,6 +1,7 @@
 /* The row of Try it and the topics in the table of modes. */
 #include "lab/modes/explore/mode.h"
 
+#include "lab/app/open/address_messages.h"
 #include "lab/course/experiment/changes.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/explore/location.h"
@@ -38,6 +39,14 @@ static void warn_changed_experiment(struct model *model, const char *version)
 static bool explore_mode_open_address(struct model *model, const struct address *address)
 {
     if (explore_open_from_address(model, address)) {
+        const struct experiment_tour *tour = explore_get_state(model)->tour;
+        address_mark_used(model, ADDRESS_EXPLORE | ADDRESS_COMPARE);
+        if (address->embed)
+            address_mark_used(model, ADDRESS_EMBED);
+        if (word_listed(address->step, PATH_TOUR_STEP " " TRADEOFFS_STEP " " ADDRESS_SETTINGS_STEP))
+            address_mark_used(model, ADDRESS_STEP);
+        if (tour && strcmp(tour->name, address->tour) == 0)
+            address_mark_used(model, ADDRESS_TOUR);
         explore_restore_tour_stop(model, address);
         warn_changed_experiment(model, address->version);
         return true;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/app/open/address_messages.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/path.h"
 
@@ -24,6 +25,7 @@ static bool home_mode_open_address(struct model *model, const struct address *ad
     home->is_in_topic = strcmp(address->list, TOPIC_LIST) == 0 && address->part &&
                         address->part <= (uint32_t)path->topic_count;
     if (home->is_in_topic) {
+        address_mark_used(model, ADDRESS_LIST | ADDRESS_PART);
         home->by_chapter = false;
         home->cursor = path_choose_step(model, &path->topics[address->part - 1]);
     }

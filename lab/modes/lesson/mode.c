@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/address_messages.h"
 #include "lab/app/clock/task.h"
 #include "lab/base/files/file_system.h"
 #include "lab/course/experiment/check.h"
@@ -83,6 +84,11 @@ static void lesson_mode_restore(struct model *model, const struct address *addre
         if (is_solo_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
             restore_step(model, step, address->part ? address->part - 1 : 0);
     explore_restore_tour_stop(model, address);
+
+    if (strcmp(address->step, steps[displayed_step(flow_of(model))].name) == 0)
+        address_mark_used(model, ADDRESS_STEP);
+    if (address->part == flow_of(model)->act + 1)
+        address_mark_used(model, ADDRESS_PART);
 }
 
 static void lesson_mode_append_item_title(struct text *to, const char *path, enum language language,
@@ -110,6 +116,7 @@ static bool lesson_mode_open(struct model *model, const struct mode_target *targ
         return false;
 
     if (address && strcmp(address->step, ADDRESS_SETTINGS_STEP) == 0) {
+        address_mark_used(model, ADDRESS_STEP);
         flow_open_reference(model, index);
         return model->session != NULL;
     }
@@ -174,6 +181,7 @@ static bool lesson_mode_follow_address(struct model *model, const struct address
         strcmp(address->step, ADDRESS_SETTINGS_STEP) == 0 ||
         strtoul(address->name, NULL, 10) != flow->lesson->number)
         return false;
+    address_mark_used(model, ADDRESS_NAME);
     lesson_mode_restore(model, address);
     return true;
 }

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/app/open/address_messages.h"
 #include "lab/app/clock/drive.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/open/open.h"
@@ -499,7 +500,11 @@ void guest_resume(struct model *model, uint32_t lesson_number, uint32_t question
     open_lesson(model, lesson_number - 1);
     if (flow_of(model)->group != &group)
         return;
+    address_mark_used(model, ADDRESS_PART);
+    if (round <= 2)
+        address_mark_used(model, ADDRESS_ROUND);
     if (question - 1 < flow_question_count(model) && flow_asks(model, question - 1)) {
+        address_mark_used(model, ADDRESS_QUESTION);
         flow_of(model)->question = question - 1;
         open_guess(model, 0);
     }

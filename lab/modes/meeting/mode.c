@@ -22,6 +22,7 @@ static bool meeting_mode_open_address(struct model *model, const struct address 
 {
     if (!guest_open(model, address->lessons))
         return false;
+    address_mark_used(model, ADDRESS_MEETING);
     if (model->slices)
         guest_resume(model, address->part, address->question, address->round);
     address_warn_version_mismatch(model, address);
@@ -60,6 +61,9 @@ static bool meeting_mode_follow_address(struct model *model, const struct addres
 {
     if (task_is_on(model) || !is_current_question(model, address))
         return false;
+    address_mark_used(model, ADDRESS_MEETING | ADDRESS_PART | ADDRESS_QUESTION);
+    if (address->round <= 2)
+        address_mark_used(model, ADDRESS_ROUND);
     guest_switch_round(model, address->round);
     return true;
 }
@@ -73,7 +77,12 @@ static void meeting_mode_prepare_to_leave(struct model *model)
 
 static void meeting_mode_restore(struct model *model, const struct address *address)
 {
-    if (meeting_is_unfinished(model) && strcmp(address->step, RESUME_STEP) == 0)
+    if (strcmp(address->step, RESUME_STEP) != 0)
+        return;
+
+    /* The browser's history keeps this address after the meeting has ended. */
+    address_mark_used(model, ADDRESS_STEP);
+    if (meeting_is_unfinished(model))
         meeting_resume(model);
 }
 

@@ -28,6 +28,7 @@ static bool on_call_mode_open(struct model *model, const struct mode_target *tar
         return on_call_open(model, target->path);
     if (!on_call_open_with_seed(model, target->path, target->address->seed))
         return false;
+    address_mark_used(model, ADDRESS_SEED);
     address_warn_version_mismatch(model, target->address);
     return true;
 }
@@ -35,6 +36,7 @@ static bool on_call_mode_open(struct model *model, const struct mode_target *tar
 static int on_call_mode_run_plain(const struct mode_target *target, const struct launcher *launcher)
 {
     char *arguments[] = {"on-call", (char *)target->path, NULL};
+    address_print_unused(target->address, launcher->options.language);
     return on_call_command(2, arguments, launcher);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/address_messages.h"
 #include "lab/app/open/linked_run.h"
 #include "lab/app/open/open.h"
 #include "lab/course/path/world_titles.h"
@@ -79,6 +80,7 @@ static bool sandbox_mode_open_address(struct model *model, const struct address 
 {
     if (!linked_run_open(model, address))
         return false;
+    address_mark_used(model, ADDRESS_RUN);
     linked_run_replay(model);
     return true;
 }

@@ -30,7 +30,9 @@ static bool drill_mode_open(struct model *model, const struct mode_target *targe
 static int drill_mode_run_plain(const struct mode_target *target, const struct launcher *launcher)
 {
     /* A drill stores a pass only if it is opened by its name. */
-    char *arguments[] = {"drill", (char *)target->name, NULL};
+    const char *name = target->address ? target->address->name : target->name;
+    char *arguments[] = {"drill", (char *)name, NULL};
+    address_print_unused(target->address, launcher->options.language);
     return drill_command(2, arguments, launcher);
 }
 
@@ -42,6 +44,7 @@ static bool drill_mode_claims_address(const struct address *address)
 /* An address never refers to a path, so only a listed drill opens. */
 static bool drill_mode_open_address(struct model *model, const struct address *address)
 {
+    address_mark_used(model, ADDRESS_DRILL);
     if (home_find_drill(model, address->drill) >= 0)
         return drill_screen_open(model, address->drill);
 
