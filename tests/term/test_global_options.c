@@ -118,8 +118,10 @@ static void try_option(const struct screen_command *command, const struct global
     for (unsigned i = 0; i < count; i++)
         print_message("%s%s", arguments[i], i + 1 < count ? " " : "\n");
 
+    /* Plain text must not scroll out of view before it is looked for. */
+    const int rows = option->check == check_plain ? 200 : 40;
     const char *environment[] = {"LANG=en_US.UTF-8", "LC_ALL", "COLORFGBG=15;0", NULL};
-    struct vt *vt = vt_start(OUTAGE_PROGRAM, &(struct vt_options){.rows = 40,
+    struct vt *vt = vt_start(OUTAGE_PROGRAM, &(struct vt_options){.rows = rows,
                                                                   .columns = 120,
                                                                   .arguments = arguments,
                                                                   .environment = environment});

@@ -7,6 +7,7 @@
 #include "lab/modes/on_call/advanced/on_call.h"
 #include "lab/modes/on_call/advanced/screen.h"
 #include "lab/modes/on_call/rules/authoring.h"
+#include "lab/modes/on_call/rules/play/shared_results.h"
 
 static void on_call_mode_append_item_title(struct text *to, const char *path,
                                            enum language language, struct text *error_text)
