@@ -147,6 +147,22 @@ void offline_record_disconnect(struct world *world, uint32_t id, uint32_t number
         offline_add(world, id, number, false, false);
 }
 
+uint32_t offline_find_server(struct world *world, uint32_t id, uint32_t number)
+{
+    const struct member *member = member_at(world, client_of(world, id), number);
+    if (member->state != MEMBER_OPEN || offline_find(world, id, number) != NULL)
+        return 0;
+
+    for (uint32_t caller = id, socket = member->socket; socket != 0;) {
+        const uint32_t peer = tcp_peer(world, socket, caller);
+        if (component_at(world, peer)->kind != KIND_BALANCER)
+            return peer;
+        socket = balancer_follow_tunnel(world, peer, socket);
+        caller = peer;
+    }
+    return 0;
+}
+
 bool offline_is_stranded(const struct world *world, uint32_t id, uint32_t number)
 {
     const struct offline_user *user = offline_find(world, id, number);

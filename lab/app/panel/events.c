@@ -131,6 +131,8 @@ static int rank_panel_events(const struct panel *panel,
         note = find_latest_panel_event(panel, PANEL_NOTE, panel->now_ns);
     if (note)
         ranked[count++] = note;
+    if (panel->names_all_events)
+        return count;
     return ui_min(count, MAX_NAMED_EVENTS);
 }
 

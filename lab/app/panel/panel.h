@@ -39,6 +39,7 @@ struct panel_chart {
     const char *noun;        /* What a total counts, as an English plural. May be NULL. */
     const char *limit_label; /* If it is set, the limit is drawn however far away it is. */
     bool has_threshold;      /* The same, for a limit that is an alert's threshold. */
+    int64_t min_top;         /* The scale reaches at least this value, which an earlier run had. */
 };
 
 /* A sample describes the time since the previous one. */
@@ -106,6 +107,7 @@ struct panel {
         char label[PANEL_LABEL_BYTES]; /* The panel adds the time. */
     } events[UI_MAX_MARKERS];
     int event_count;
+    bool names_all_events; /* The event line names as many as fit, and not only the latest three. */
 };
 
 /* Set the window first, because events outside it are ignored. If the list is full, the event with
@@ -127,6 +129,8 @@ void panel_draw_cards(struct canvas *canvas, struct rect area, const struct pane
 int panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel *panel);
 /* Returns the chart in which the first run was unhealthy for longest, or one with a loss. */
 int panel_find_worst_chart(const struct panel *panel);
+/* Returns the value at the top of a chart's scale. */
+int64_t panel_find_top(const struct panel *panel, const struct panel_chart *chart);
 /* Returns the index of the chart that is shown if only one fits. */
 int panel_get_main_chart(const struct panel *panel);
 

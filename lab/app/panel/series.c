@@ -203,7 +203,12 @@ struct panel_scale panel_choose_scale(const struct panel *panel, const struct pa
     int64_t top = choose_scale_top(chart, min, max, limit);
     if (figure - figure / JITTER_DIVISOR > top)
         top = round_top_up(figure);
-    return (struct panel_scale){top, is_rate};
+    return (struct panel_scale){pick_larger(top, chart->min_top), is_rate};
+}
+
+int64_t panel_find_top(const struct panel *panel, const struct panel_chart *chart)
+{
+    return panel_choose_scale(panel, chart).top;
 }
 
 int panel_find_worst_chart(const struct panel *panel)

@@ -46,8 +46,8 @@ static bool copy_inherited_charts(struct panel *panel, const struct frame_contex
     return panel->chart_count > 0;
 }
 
-static struct panel_sample read_live_sample(const struct panel_run *run,
-                                            const struct panel_chart *chart, uint32_t index)
+struct panel_sample live_panel_read_sample(const struct panel_run *run,
+                                           const struct panel_chart *chart, uint32_t index)
 {
     const struct status_history *history = run->samples;
     const struct system_status *status =
@@ -146,7 +146,7 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
     for (unsigned i = 0; i < frame->sides; i++) {
         const struct look *snapshot = frame->looks[(side + i) % frame->sides];
         panel->runs[i] = panel_make_status_run(&snapshot->status, &snapshot->tracks.status);
-        panel->runs[i].read = read_live_sample;
+        panel->runs[i].read = live_panel_read_sample;
         panel->runs[i].baseline_ns = baseline_ns;
     }
 }

@@ -24,6 +24,9 @@ const struct inherited_panel *live_panel_get_inherited(const struct model *model
 /* Shows one case, on shared scales. A NULL `window` keeps the latest fault in view. */
 void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned side,
                      const struct panel_window *window);
+/* The `read` function of its runs. */
+struct panel_sample live_panel_read_sample(const struct panel_run *run,
+                                           const struct panel_chart *chart, uint32_t index);
 /* Draws the status fields for which the panel has no card. */
 void live_panel_draw_status(const struct frame_context *frame, struct canvas *canvas,
                             struct rect line, const struct panel *panel);

@@ -1,111 +1,63 @@
 /*
- * Verifies a design in the background while one of its runs plays.
+ * Verifies a design in the background while one of its tests plays.
  *
- * The replay starts at once with the first run, and waits before that run's first event until it
- * is known which run fails first. Nothing has happened by then, so another run can take its place.
+ * The replay starts at once, and waits before its first event until it is known which test fails
+ * first. Nothing has happened by then, so another test can take its place.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/snapshot/snapshot.h"
+#include "lab/app/view/live_panel.h"
+#include "lab/base/files/alloc.h"
 #include "lab/modes/brief/state.h"
 #include "sim/engine/minmax.h"
-
-enum attempt_outcome { OUTCOME_UNKNOWN, OUTCOME_PASSED, OUTCOME_FAILED };
 
 bool attempt_has_passed(const struct attempt *attempt)
 {
     return attempt->evaluation && attempt->is_decided && attempt->result.passed;
 }
 
-int attempt_find_failure(const struct design *design)
+bool attempt_is_unchanged(const struct design *design)
 {
     const struct attempt *attempt = &design->attempt;
-    for (uint32_t i = 0; attempt->is_decided && i < design->brief->requirement_count; i++)
-        if (design->brief->requirements[i].trial == attempt->trial && attempt->findings[i].done &&
-            !attempt->findings[i].passed)
-            return (int)i;
-    return -1;
+    return attempt->is_decided && attempt->is_revealed && !attempt->result.passed &&
+           attempt->changes == design->levels.changes && strcmp(attempt->text, design->text) == 0;
+}
+
+const struct brief_test *attempt_get_test(const struct attempt *attempt)
+{
+    return &attempt->report->tests[attempt->test];
+}
+
+const struct brief_test *attempt_find_failed_test(const struct attempt *attempt)
+{
+    if (!attempt->is_decided)
+        return NULL;
+    if (brief_test_find_failure(attempt_get_test(attempt)))
+        return attempt_get_test(attempt);
+    return brief_report_find_failure(attempt->report);
+}
+
+const struct brief_goal *attempt_find_failure(const struct design *design)
+{
+    const struct brief_test *test = attempt_find_failed_test(&design->attempt);
+    return test ? brief_test_find_failure(test) : NULL;
 }
 
 /* The replay ends where its run did, so that the cards agree with the goals' figures. */
 uint64_t attempt_get_stop_ns(const struct design *design)
 {
     const struct attempt *attempt = &design->attempt;
-    if (attempt->run == DESIGN_NO_RUN)
+    if (!attempt->has_replay)
         return 0;
     if (!attempt->is_decided)
         return attempt->hold_ns;
-    return attempt->result.runs[attempt->run].now_ns;
-}
 
-/* --- Choosing the run ------------------------------------------------------------------------- */
-
-static bool attempt_run_has_failed(const struct design *design, uint32_t run)
-{
-    const struct attempt *attempt = &design->attempt;
-    for (uint32_t i = 0; i < design->brief->requirement_count; i++)
-        if (design->brief->requirements[i].trial == attempt->result.runs[run].trial &&
-            !brief_evaluation_get_finding(attempt->evaluation, run, i).passed)
-            return true;
-    return false;
-}
-
-/* `run` receives the trial's first failing run, or else its first one. */
-static enum attempt_outcome attempt_judge_trial(const struct design *design, uint32_t trial,
-                                                uint32_t *run)
-{
-    const struct brief_result *result = &design->attempt.result;
-    *run = DESIGN_NO_RUN;
-
-    for (uint32_t i = 0; i < result->run_count; i++) {
-        if (result->runs[i].trial != trial)
-            continue;
-        if (!result->runs[i].done)
-            return OUTCOME_UNKNOWN;
-        const bool has_failed = attempt_run_has_failed(design, i);
-        if (has_failed || *run == DESIGN_NO_RUN)
-            *run = i;
-        if (has_failed)
-            return OUTCOME_FAILED;
-    }
-
-    if (*run == DESIGN_NO_RUN)
-        return OUTCOME_FAILED;
-    return OUTCOME_PASSED;
-}
-
-/* Follows the order in which the runs are verified, so the choice never waits for a later run. */
-static enum attempt_outcome attempt_find_first_failure(const struct design *design, uint32_t *trial,
-                                                       uint32_t *run)
-{
-    const struct brief *brief = design->brief;
-    const uint32_t level = design->attempt.result.level;
-
-    for (int is_earlier = 0; is_earlier <= 1; is_earlier++) {
-        for (*trial = 0; *trial < brief->trial_count; ++*trial) {
-            if (!brief_trial_applies(&brief->trials[*trial], level) ||
-                (brief->trials[*trial].first_level < level) != is_earlier)
-                continue;
-            const enum attempt_outcome outcome = attempt_judge_trial(design, *trial, run);
-            if (outcome != OUTCOME_PASSED)
-                return outcome;
-        }
-    }
-    return OUTCOME_PASSED;
-}
-
-static void attempt_copy_findings(struct design *design)
-{
-    struct attempt *attempt = &design->attempt;
-    for (uint32_t i = 0; i < design->brief->requirement_count; i++) {
-        attempt->findings[i] = attempt->result.requirements[i];
-        if (design->brief->requirements[i].trial == attempt->trial && attempt->has_failed &&
-            attempt->run != DESIGN_NO_RUN)
-            attempt->findings[i] =
-                brief_evaluation_get_finding(attempt->evaluation, attempt->run, i);
-    }
+    const struct brief_run *run = &attempt->result.runs[attempt_get_test(attempt)->run];
+    return run->done ? run->now_ns : run->end_ns;
 }
 
 /* --- The replay ------------------------------------------------------------------------------- */
@@ -114,9 +66,15 @@ void attempt_follow_clock(struct model *model)
 {
     struct design *design = design_of(model);
     struct attempt *attempt = &design->attempt;
-    if (design->brief && design->stage == STAGE_RUN && attempt->is_decided &&
-        !design->is_reopening && model->look.now_ns >= attempt_get_stop_ns(design))
-        attempt->is_revealed = true;
+    if (!design->brief || design->stage != STAGE_RUN || design->is_reopening)
+        return;
+
+    look_count_online_users(&model->look, model_world(model));
+    if (!attempt->is_decided || model->look.now_ns < attempt_get_stop_ns(design))
+        return;
+    attempt->is_revealed = true;
+    if (attempt->has_replay && live_panel_get_inherited(model))
+        replay_keep_scales(model);
 }
 
 static void attempt_resume(struct model *model, bool is_rushing)
@@ -134,17 +92,12 @@ static void attempt_resume(struct model *model, bool is_rushing)
         model->drive.pause_ns = stop_ns;
 }
 
-static void attempt_play_run(struct model *model, uint32_t trial, uint32_t run, uint64_t from_ns)
+static void attempt_play_test(struct model *model, uint64_t from_ns)
 {
-    struct attempt *attempt = &design_of(model)->attempt;
-    attempt->trial = trial;
-    attempt->run = run;
-    attempt->is_revealed = false;
-    attempt_copy_findings(design_of(model));
     replay_open(model);
     attempt_resume(model, false);
 
-    from_ns = min_u64(from_ns, attempt->hold_ns);
+    from_ns = min_u64(from_ns, design_of(model)->attempt.hold_ns);
     if (from_ns && drive_moving(&model->drive))
         drive_skip(model, from_ns);
 }
@@ -165,7 +118,7 @@ void attempt_toggle_play(struct model *model)
 void attempt_seek(struct model *model, uint64_t time_ns)
 {
     const struct design *design = design_of(model);
-    if (design->stage != STAGE_RUN || design->attempt.run == DESIGN_NO_RUN)
+    if (design->stage != STAGE_RUN || !design->attempt.has_replay)
         return;
 
     const uint64_t stop_ns = attempt_get_stop_ns(design);
@@ -186,68 +139,113 @@ void attempt_skip(struct model *model)
     attempt_resume(model, true);
 }
 
-void attempt_show_trial(struct model *model, int by)
+static void attempt_set_test(struct attempt *attempt, uint32_t index)
 {
-    const struct design *design = design_of(model);
-    const uint32_t trial = step_within(design->attempt.trial, by, design->brief->trial_count - 1);
-    uint32_t run;
-    if (!design->attempt.is_decided || trial == design->attempt.trial)
-        return;
+    const struct brief_test *test = &attempt->report->tests[index];
+    attempt->test = index;
+    if (test->level < attempt->result.level && !brief_test_find_failure(test))
+        attempt->earlier_test = index;
+}
 
-    if (attempt_judge_trial(design, trial, &run) == OUTCOME_UNKNOWN)
+void attempt_select_test(struct model *model, uint32_t test)
+{
+    struct design *design = design_of(model);
+    struct attempt *attempt = &design->attempt;
+    if (!attempt->is_decided) {
         model_tell(
             model, "%s",
-            tr(model->language, "That trial is still running.", "그 테스트는 아직 실행 중입니다."));
-    else
-        attempt_play_run(model, trial, run, 0);
+            tr(model->language, "The tests are still running.", "테스트가 아직 실행 중입니다."));
+        return;
+    }
+
+    attempt_set_test(attempt, test);
+    attempt->is_revealed = true;
+    attempt->is_verifying |= !attempt_get_test(attempt)->done;
+    design->shows_hint = false;
+    attempt_play_test(model, 0);
+    while (!model->slices && attempt_work(model))
+        continue;
+}
+
+void attempt_watch_again(struct model *model)
+{
+    design_enter_stage(model, STAGE_RUN);
+    attempt_play_test(model, 0);
 }
 
 /* --- The verification ------------------------------------------------------------------------- */
 
+/* Returns 0 unless only an earlier level offers the change that helps against this cause. */
+static uint32_t attempt_find_helping_level(const struct design *design,
+                                           const struct level_cause *cause)
+{
+    const struct level_progress *levels = &design->levels;
+    if (!cause)
+        return 0;
+
+    const int change =
+        levels_choose_hint(design->brief, levels->level, levels->changes, cause).change;
+    if (change < 0 || !memchr(cause->fixes, change, cause->fix_count))
+        return 0;
+
+    uint32_t level = levels->level;
+    while (level > 0 && !(levels_get(design->brief, level)->offered & levels_bit((uint32_t)change)))
+        level--;
+    return level < levels->level ? level : 0;
+}
+
+static void attempt_record_failure(struct design *design, const struct brief_test *failed)
+{
+    struct attempt *attempt = &design->attempt;
+    attempt->has_failed = true;
+    attempt->test = (uint32_t)(failed - attempt->report->tests);
+    attempt->last_failure = (struct brief_test){.trial = failed->trial, .done = true};
+    memcpy(attempt->last_failure.target, failed->target, sizeof failed->target);
+    attempt->helping_level =
+        attempt_find_helping_level(design, brief_test_find_failure(failed)->cause.declared);
+}
+
+/* The tests finish in their order, so the first one that has failed is the first of all. */
 static void attempt_decide(struct model *model)
 {
     struct design *design = design_of(model);
     struct attempt *attempt = &design->attempt;
-    uint32_t trial, run;
-    const enum attempt_outcome outcome = attempt_find_first_failure(design, &trial, &run);
-    if (outcome == OUTCOME_UNKNOWN)
+    const struct brief_test *test = attempt->report->tests;
+    const struct brief_test *end = test + attempt->report->test_count;
+    const uint32_t played = attempt->test;
+    while (test < end && test->passed)
+        test++;
+    if (test < end && !test->done)
         return;
 
     attempt->is_decided = true;
-    attempt->has_failed = outcome == OUTCOME_FAILED;
-    if (!attempt->has_failed) {
-        trial = attempt->trial;
-        run = attempt->run;
-    }
-
+    if (test < end)
+        attempt_record_failure(design, test);
     if (attempt->result.passed && design->brief->levels)
         level_record_pass(model);
     else if (attempt->result.passed && !design_is_reference(design))
         stored_design_save(model, true);
 
-    const bool is_shown = design->stage == STAGE_RUN;
-    const bool is_other = trial != attempt->trial || run != attempt->run;
-    attempt->trial = trial;
-    attempt->run = run;
-    attempt_copy_findings(design);
-    if (is_shown && is_other)
-        attempt_play_run(model, trial, run, session_now(model->session));
-    if (is_shown && (!is_other || attempt->is_skipping))
+    if (design->stage != STAGE_RUN)
+        return;
+    if (attempt->test != played)
+        attempt_play_test(model, session_now(model->session));
+    if (attempt->test == played || attempt->is_skipping)
         attempt_resume(model, attempt->is_skipping);
 }
 
-/* After a failure, a level needs only the runs whose goals may share the table with it. */
-static bool attempt_needs_more_runs(const struct design *design)
+/* Without a main loop, the user would wait for them, so a failure ends the earlier levels' tests
+ * unless one of them is selected. */
+static bool attempt_needs_more_runs(const struct model *model)
 {
-    const struct attempt *attempt = &design->attempt;
-    const struct brief_trial *trials = design->brief->trials;
-    for (uint32_t i = 0; i < attempt->result.run_count; i++) {
-        const struct brief_run *run = &attempt->result.runs[i];
-        if (!run->done && (!attempt->has_failed ||
-                           trials[run->trial].first_level == trials[attempt->trial].first_level))
+    const struct attempt *attempt = &design_of(model)->attempt;
+    for (uint32_t i = 0; i < attempt->report->test_count; i++) {
+        const struct brief_test *test = &attempt->report->tests[i];
+        if (!test->done && (model->slices || !attempt->has_failed ||
+                            test->level == attempt_get_test(attempt)->level))
             return true;
     }
-    return false;
+    return !attempt->is_decided;
 }
 
 static void attempt_reject(struct model *model, const char *reason)
@@ -259,10 +257,19 @@ static void attempt_reject(struct model *model, const char *reason)
     model_tell(model, "%s", reason);
 }
 
+static bool attempt_has_new_result(const struct attempt *attempt)
+{
+    for (uint32_t i = 0; i < attempt->report->test_count; i++) {
+        const struct brief_test *test = &attempt->report->tests[i];
+        if (!test->done && attempt->result.runs[test->run].done)
+            return true;
+    }
+    return false;
+}
+
 bool attempt_work(struct model *model)
 {
-    struct design *design = design_of(model);
-    struct attempt *attempt = &design->attempt;
+    struct attempt *attempt = &design_of(model)->attempt;
     char reason[LINE_BYTES] = "";
     if (!attempt->is_verifying)
         return false;
@@ -271,13 +278,16 @@ bool attempt_work(struct model *model)
         attempt_reject(model, reason);
         return false;
     }
-    if (attempt->is_decided)
-        attempt_copy_findings(design);
-    else
+    if (attempt_has_new_result(attempt)) {
+        brief_report_free(attempt->report);
+        attempt->report = brief_report_make(attempt->evaluation);
+        model->redraw = true;
+    }
+    if (!attempt->is_decided)
         attempt_decide(model);
 
-    attempt->is_verifying = attempt_needs_more_runs(design);
-    model->redraw |= !attempt->is_verifying || !drive_moving(&model->drive);
+    attempt->is_verifying = attempt_needs_more_runs(model);
+    model->redraw |= !attempt->is_verifying;
     return attempt->is_verifying;
 }
 
@@ -288,17 +298,50 @@ void attempt_close(struct attempt *attempt)
     attempt->is_verifying = false;
 }
 
-/* If the design passes, the user sees it survive the run that it failed last time. */
-static uint32_t attempt_choose_first_run(const struct design *design,
-                                         const struct brief_run *failed)
+void attempt_clear(struct attempt *attempt)
 {
-    const struct brief_result *result = &design->attempt.result;
-    for (uint32_t i = 0; failed && i < result->run_count; i++)
-        if (result->runs[i].trial == failed->trial &&
-            design->brief->trials[failed->trial].first_level == result->level &&
-            strcmp(result->runs[i].component, failed->component) == 0)
-            return i;
-    return result->run_count ? 0 : DESIGN_NO_RUN;
+    attempt_close(attempt);
+    brief_report_free(attempt->report);
+    brief_report_free(attempt->previous);
+    free(attempt->text);
+    memset(attempt, 0, sizeof *attempt);
+}
+
+/* If the design passes, the user sees it survive the test that it failed last time. The design may
+ * no longer have that test's target, and then another test of the same trial is closest. */
+static void attempt_choose_first_test(struct attempt *attempt)
+{
+    const struct brief_test *tests = attempt->report->tests, *failed = &attempt->last_failure;
+    uint32_t chosen = 0;
+    attempt->earlier_test = 0;
+
+    for (uint32_t i = 0; i < attempt->report->test_count; i++) {
+        const struct brief_test *earlier = &tests[attempt->earlier_test];
+        if (tests[i].level < attempt->result.level &&
+            (earlier->level == attempt->result.level || tests[i].level > earlier->level))
+            attempt->earlier_test = i;
+        if (failed->done && tests[i].trial == failed->trial &&
+            (tests[chosen].trial != failed->trial || strcmp(tests[i].target, failed->target) == 0))
+            chosen = i;
+    }
+    attempt_set_test(attempt, chosen);
+}
+
+/* A report becomes the previous one only if it has a verdict to compare with. */
+static void attempt_retire_report(struct attempt *attempt)
+{
+    attempt_close(attempt);
+    if (attempt->is_decided) {
+        brief_report_free(attempt->previous);
+        attempt->previous = attempt->report;
+    } else {
+        brief_report_free(attempt->report);
+    }
+
+    attempt->report = NULL;
+    attempt->is_decided = attempt->has_failed = attempt->is_skipping = attempt->is_revealed = false;
+    attempt->has_replay = false;
+    attempt->helping_level = 0;
 }
 
 void attempt_begin(struct model *model)
@@ -308,14 +351,9 @@ void attempt_begin(struct model *model)
     const struct brief_options options = {.language = model->language,
                                           .level = design->levels.level,
                                           .changes = design->levels.changes};
-    const bool had_failed = attempt->has_failed && attempt->run != DESIGN_NO_RUN;
-    const struct brief_run failed = attempt->result.runs[had_failed ? attempt->run : 0];
     char reason[LINE_BYTES] = "";
 
-    attempt_close(attempt);
-    if (attempt->is_decided)
-        memcpy(attempt->previous, attempt->findings, sizeof attempt->previous);
-    attempt->is_decided = attempt->has_failed = attempt->is_skipping = false;
+    attempt_retire_report(attempt);
     attempt->evaluation = brief_evaluation_open(design->brief, design->text, &options,
                                                 &attempt->result, &TEXT(reason));
     if (!attempt->evaluation) {
@@ -323,13 +361,17 @@ void attempt_begin(struct model *model)
         return;
     }
 
+    free(attempt->text);
+    attempt->text = xstrdup(design->text);
+    attempt->changes = design->levels.changes;
+    attempt->report = brief_report_make(attempt->evaluation);
+    attempt->is_verifying = true;
+    attempt_choose_first_test(attempt);
+
     if (design->brief->levels)
         level_remember_placements(model);
     design_enter_stage(model, STAGE_RUN);
-    attempt->is_verifying = true;
-    const uint32_t run = attempt_choose_first_run(design, had_failed ? &failed : NULL);
-    attempt_play_run(model, run == DESIGN_NO_RUN ? 0 : attempt->result.runs[run].trial, run, 0);
-
+    attempt_play_test(model, 0);
     while (!model->slices && (attempt_work(model) || level_work(model)))
         continue;
 }

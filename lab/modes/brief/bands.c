@@ -1,474 +1,314 @@
-/* Lays out the bands, and writes their labels. See bands.h. */
+/* Draws the hosts, their components, and the mark of the one that causes a failure. */
 #include <string.h>
 
 #include "lab/modes/brief/bands_layout.h"
-#include "lab/session/snapshot/job_name.h"
 
-#define BANDS_MIN_GUTTER   4
-#define BANDS_MAX_GUTTER   14
-#define BANDS_PLAIN_GUTTER 2 /* The gap before the tier that has no wires. */
-#define BANDS_NOTE_COLUMNS 4 /* Room for DEAD, or a price in dollars. */
-
-/* The widths leave room for the longest state, so that no column moves during a run. */
-static const struct {
-    struct words heading, short_heading;
-    int width;
-} bands_tiers[TIERS] = {
-    [TIER_BALANCER] = {{{"HAProxy", "HAProxy"}}, {{"LB", "LB"}}, 7},
-    [TIER_SERVER] = {{{"Server", "서버"}}, {{"App", "서버"}}, 11},
-    [TIER_BROKER] = {{{"Broker", "브로커"}}, {{"Queue", "큐"}}, 8},
-    [TIER_WORKER] = {{{"Consumer", "컨슈머"}}, {{"Work", "워커"}}, 8},
-    [TIER_STORE] = {{{"Redis", "Redis"}}, {{"Redis", "Redis"}}, 8},
-    [TIER_POOLER] = {{{"PgBouncer", "PgBouncer"}}, {{"Pool", "풀"}}, 9},
-    [TIER_DATABASE] = {{{"Database", "DB"}}, {{"DB", "DB"}}, 10},
-    [TIER_OTHER] = {{{"", ""}}, {{"", ""}}, 10},
+/* One picture while it is being drawn. */
+struct bands_view {
+    struct frame_context *frame;
+    struct canvas *canvas;
+    struct rect area;
+    struct bands_layout layout;
+    bool has_note; /* The culprit's note has found a place. */
 };
 
-static enum bands_tier bands_find_tier(const struct part *component,
-                                       const struct bands_options *options)
+static bool bands_is_named(const struct part *component, const char *name)
 {
-    static const enum bands_tier tiers[KIND_COUNT] = {
-        [KIND_BALANCER] = TIER_BALANCER, [KIND_SERVER] = TIER_SERVER,
-        [KIND_RABBITMQ] = TIER_BROKER,   [KIND_KAFKA] = TIER_BROKER,
-        [KIND_WORKER] = TIER_WORKER,     [KIND_STORE] = TIER_STORE,
-        [KIND_PGBOUNCER] = TIER_POOLER,  [KIND_POSTGRES] = TIER_DATABASE,
-        [KIND_MYSQL] = TIER_DATABASE,    [KIND_MARIADB] = TIER_DATABASE,
-        [KIND_SENTINEL] = TIER_OTHER,    [KIND_MONITOR] = TIER_OTHER};
-    if (part_is_user(component))
-        return TIER_USERS;
-    if (tiers[component->kind] != TIER_USERS)
-        return tiers[component->kind];
-
-    /* A DNS endpoint or an autoscaler matters only where the user can edit it. */
-    if (options->selected && catalog[component->kind]->process)
-        return TIER_OTHER;
-    return TIER_NONE;
+    return name && strcmp(name, component->name) == 0;
 }
 
-/* --- Layout ----------------------------------------------------------------------------------- */
-
-static const char *bands_format_price(struct frame_context *frame, const struct part *host,
-                                      const struct bands_options *options)
+static int bands_write(const struct bands_view *view, int row, int column, int limit,
+                       enum style style, const char *text)
 {
-    if (!options->price)
-        return NULL;
-    return options->price(frame, host);
+    const struct rect area = view->area;
+    return ui_text_ellipsis(view->canvas, area.row + row, area.column + column, area.column + limit,
+                            style, text) -
+           area.column;
 }
 
-/* Places the host's components from `row` on, and returns the height of its band. */
-static int bands_place_host(struct bands_layout *layout, const struct look *snapshot,
-                            const struct part *host, int row)
-{
-    int counts[TIERS] = {0}, rows = 0;
-    bool has_users = false;
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        struct bands_cell *cell = &layout->cells[i];
-        if (snapshot->parts[i].machine != host->id || cell->tier == TIER_NONE)
-            continue;
-        has_users |= cell->tier == TIER_USERS;
-        if (cell->tier == TIER_USERS)
-            continue;
-        cell->row = row + counts[cell->tier]++;
-        rows = ui_max(rows, counts[cell->tier]);
-    }
+/* --- Hosts ------------------------------------------------------------------------------------ */
 
-    /* An empty host still costs money, but the users' own devices are no part of a design. */
-    return ui_max(rows, !has_users);
+static bool bands_is_shared_border(const struct bands_layout *layout, int row)
+{
+    int count = 0;
+    for (const struct bands_cell *band = layout->cells; band < layout->cells + layout->cell_count;
+         band++)
+        count += band->rows && (band->row - 1 == row || band->row + band->rows == row);
+    return count > 1;
 }
 
-static void bands_place_rows(struct bands_layout *layout, const struct look *snapshot,
-                             bool is_spaced)
+static void bands_draw_box(const struct bands_view *view, const struct bands_cell *band,
+                           enum style style)
 {
-    layout->rows = 1;
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        if (snapshot->parts[i].kind != KIND_MACHINE)
-            continue;
-        const int row = layout->rows + (is_spaced && layout->rows > 1);
-        const int rows = bands_place_host(layout, snapshot, &snapshot->parts[i], row);
-        if (rows == 0)
-            continue;
-        layout->cells[i] = (struct bands_cell){.tier = TIER_NONE, .row = row, .rows = rows};
-        layout->rows = row + rows;
+    const struct bands_layout *layout = &view->layout;
+    const int top = band->row - 1, bottom = band->row + band->rows;
+    const int left = view->area.column + layout->left;
+    const int right = view->area.column + layout->width - 1;
+
+    for (int row = top; row <= bottom; row++) {
+        static const char *const sides[][2] = {{"│", "│"}, {"╭", "╮"}, {"╰", "╯"}, {"├", "┤"}};
+        int side = (row == top) + 2 * (row == bottom);
+        if (side && bands_is_shared_border(layout, row))
+            side = 3;
+
+        const int line = view->area.row + row;
+        canvas_write(view->canvas, line, left, 0, style, sides[side][0]);
+        canvas_write(view->canvas, line, right, 0, style, sides[side][1]);
+        if (side)
+            ui_repeat(view->canvas, line, left + 1, right - left - 1, style, "─");
     }
 }
 
-static void bands_measure_columns(struct bands_layout *layout, struct frame_context *frame,
-                                  const struct bands_options *options, int *name_columns)
+/* The boxes of dead hosts come last, so that they own the borders that they share. */
+static void bands_draw_outlines(const struct bands_view *view)
 {
-    const struct look *snapshot = frame->looks[0];
-    int note_columns = BANDS_NOTE_COLUMNS;
+    const struct bands_layout *layout = &view->layout;
+    const struct part *hosts = view->frame->looks[0]->parts;
+    int count = 0;
 
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        const struct part *component = &snapshot->parts[i];
-        const struct bands_cell *cell = &layout->cells[i];
-        if (cell->rows) {
-            *name_columns = ui_max(*name_columns, ui_width(component->name));
-            note_columns =
-                ui_max(note_columns, ui_width(bands_format_price(frame, component, options)));
+    for (int is_up = 1; is_up >= 0; is_up--) {
+        for (uint32_t i = 0; i < layout->cell_count; i++) {
+            const struct bands_cell *band = &layout->cells[i];
+            if (band->rows == 0 || band->row == BANDS_NO_ROW)
+                continue;
+            if (bands_has_boxes(layout) && hosts[i].up == is_up)
+                bands_draw_box(view, band, is_up ? STYLE_LINE : STYLE_BAD);
+            else if (!bands_has_boxes(layout) && is_up && count++ % 2 == 0)
+                canvas_fill(view->canvas, view->area.row + band->row, view->area.column, band->rows,
+                            layout->width, STYLE_SURFACE);
         }
-        if (cell->tier == TIER_NONE)
-            continue;
-
-        struct bands_column *column = &layout->columns[cell->tier];
-        if (!column->first)
-            column->first = component;
-        column->width = ui_max(column->width, bands_tiers[cell->tier].width);
-        if (options->selected)
-            column->width = ui_max(column->width, ui_width(component->name));
-    }
-
-    struct bands_column *hosts = &layout->columns[TIER_USERS];
-    hosts->width = ui_max(hosts->width, *name_columns + 1 + note_columns);
-}
-
-static void bands_place_columns(struct bands_layout *layout, struct frame_context *frame,
-                                int columns, const struct bands_options *options)
-{
-    int name_columns = 0, count = 0, used = 2;
-    bands_measure_columns(layout, frame, options, &name_columns);
-    for (enum bands_tier tier = TIER_USERS; tier < TIERS; tier++) {
-        used += layout->columns[tier].width;
-        count += tier != TIER_USERS && layout->columns[tier].first;
-    }
-
-    const bool has_other = layout->columns[TIER_OTHER].first;
-    int gutter = (columns - used - has_other * BANDS_PLAIN_GUTTER) / ui_max(1, count - has_other);
-    gutter = ui_min(gutter, BANDS_MAX_GUTTER);
-    layout->is_compact = gutter < BANDS_MIN_GUTTER;
-    layout->columns[TIER_USERS].start = 1;
-    if (layout->is_compact)
-        layout->columns[TIER_USERS].width = ui_min(name_columns, columns / 4);
-
-    const int hosts_end = 1 + layout->columns[TIER_USERS].width;
-    for (int tier = TIER_BALANCER, end = hosts_end; tier < TIERS; tier++) {
-        struct bands_column *column = &layout->columns[tier];
-        if (!column->first)
-            continue;
-        column->trunk = end + ui_max(1, (gutter - 2) / 2);
-        column->start = end + gutter;
-        if (layout->is_compact) {
-            column->start = end + 1;
-            column->width = (columns - hosts_end) / count - 1;
-        } else if (tier == TIER_OTHER) {
-            column->start = end + BANDS_PLAIN_GUTTER;
-        }
-        end = column->start + column->width;
     }
 }
 
-static bool bands_needs_lane(const struct bands_layout *layout, const struct look *snapshot)
+static void bands_label_host(struct bands_view *view, const struct bands_cell *band,
+                             const struct part *host)
 {
-    for (const struct look_call *call = snapshot->calls;
-         call < snapshot->calls + snapshot->call_count; call++) {
-        const struct part *from = look_part_id(snapshot, call->from);
-        const struct part *to = look_part_id(snapshot, call->to);
-        if (!from || !to)
-            continue;
-        const enum bands_tier source = layout->cells[from - snapshot->parts].tier;
-        enum bands_tier target = layout->cells[to - snapshot->parts].tier;
-        if (to->kind == KIND_ENDPOINT)
-            target = TIER_DATABASE;
-        if (target < TIER_OTHER && source < target && bands_find_next_tier(layout, source) < target)
-            return true;
-    }
-    return false;
-}
+    const struct bands_layout *layout = &view->layout;
+    const struct bands_options *options = layout->options;
+    const char *state = bands_describe_host(view->frame, options, host, false), *sign = "";
+    const enum style style =
+        host->up || bands_has_boxes(layout) ? STYLE_STRONG : STYLE_BAD | STYLE_BOLD;
+    if (host->up && bands_is_named(host, options->struck))
+        sign = UI_BAD("▼");
+    if (bands_is_named(host, options->culprit))
+        sign = UI_BAD_BOLD("×");
 
-static void bands_lay_out(struct bands_layout *layout, struct frame_context *frame, int columns,
-                          bool is_spaced, const struct bands_options *options)
-{
-    const struct look *snapshot = frame->looks[0];
-    *layout = (struct bands_layout){0};
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        const enum bands_tier tier = bands_find_tier(&snapshot->parts[i], options);
-        layout->cells[i] = (struct bands_cell){.tier = tier, .row = -(tier != TIER_USERS)};
+    if (bands_has_boxes(layout)) {
+        const char *title =
+            frame_context_print(view->frame, " %s%s%s ", sign, sign[0] ? " " : "", host->name);
+        const int start = layout->left + 2 - layout->detail.is_compact;
+        const int end = bands_write(view, band->row - 1, start, layout->width - 1, style, title);
+        if (state && end + ui_width(state) + 4 <= layout->width)
+            bands_write(view, band->row - 1, layout->width - ui_width(state) - 4, layout->width,
+                        STYLE_MUTED, frame_context_print(view->frame, " %s ", state));
+        return;
     }
 
-    bands_place_rows(layout, snapshot, is_spaced);
-    bands_place_columns(layout, frame, columns, options);
-    if (!options->omits_traffic && !layout->is_compact && bands_needs_lane(layout, snapshot))
-        layout->lane = layout->rows++;
+    bands_write(view, band->row, 1, layout->hosts_end, style, host->name);
+    if (state && layout->state_start + ui_width(state) <= layout->hosts_end)
+        bands_write(view, band->row, layout->state_start, layout->hosts_end, STYLE_MUTED, state);
+    else if (!host->up)
+        sign = UI_BAD_BOLD("×");
+    bands_write(view, band->row, 0, 1, STYLE_TEXT, sign);
 }
 
-/* Keeps the bands that fit, beginning late enough that the selected component is among them. */
-static void bands_clip_rows(struct bands_layout *layout, const struct look *snapshot, int rows,
-                            const char *selected_name)
-{
-    const struct part *selected = selected_name ? look_part(snapshot, selected_name) : NULL;
-    const bool only_lane_is_over = layout->lane == rows;
-    const int end = rows - !only_lane_is_over;
-    int shift = 0;
-    if (selected)
-        shift = ui_max(0, layout->cells[selected - snapshot->parts].row + 1 - end);
+/* --- Components ------------------------------------------------------------------------------- */
 
-    for (struct bands_cell *cell = layout->cells; cell < layout->cells + snapshot->part_count;
-         cell++) {
-        if (cell->row <= 0)
-            continue;
-        cell->row -= shift;
-        if (cell->row > 0 && cell->row < end) {
-            cell->rows = ui_min(cell->rows, end - cell->row);
-            continue;
-        }
-        layout->omitted_hosts += cell->rows > 0;
-        cell->row = -1;
-    }
-    layout->lane = 0;
-    layout->rows = rows;
+/* The last tier is at the right edge, so its label may use the free columns before it. */
+static int bands_find_label_room(const struct bands_layout *layout, const struct bands_cell *cell)
+{
+    const struct bands_column *column = &layout->columns[cell->tier];
+    if (cell->tier != TIER_OTHER || !bands_is_row_free(layout, cell->row, TIER_USERS, TIER_OTHER))
+        return column->limit - column->start;
+
+    const int first = layout->columns[bands_find_next_tier(layout, TIER_USERS)].start;
+    return column->limit - ui_min(column->start, first + 1);
 }
 
-int bands_count_rows(struct frame_context *frame, int columns, bool is_spaced,
-                     const struct bands_options *options)
+static void bands_label_component(struct bands_view *view, struct bands_cell *cell,
+                                  const struct part *component)
 {
-    struct bands_layout layout;
-    bands_lay_out(&layout, frame, columns, is_spaced, options);
-    return layout.rows;
-}
+    const struct bands_options *options = view->layout.options;
+    const struct bands_column *column = &view->layout.columns[cell->tier];
+    const int room = bands_find_label_room(&view->layout, cell);
+    const char *label = bands_write_label(view->frame, &view->layout, component, room);
 
-/* --- Labels ----------------------------------------------------------------------------------- */
-
-static bool bands_is_chat(const struct look *snapshot)
-{
-    const struct part *users = look_user(snapshot);
-    return users && users->stays && !snapshot->crowd.is_location;
-}
-
-static const char *bands_name_tier(struct frame_context *frame, const struct bands_layout *layout,
-                                   enum bands_tier tier)
-{
-    const struct look *snapshot = frame->looks[0];
-    const struct bands_column *column = &layout->columns[tier];
-    const enum language language = frame->model->language;
-    const char *heading = bands_tiers[tier].heading.in[language];
-    const char *short_heading = bands_tiers[tier].short_heading.in[language];
-
-    if (tier == TIER_BALANCER && look_is_nginx(snapshot, column->first)) {
-        heading = "nginx";
-    } else if (tier == TIER_SERVER && bands_is_chat(snapshot)) {
-        heading = tr(language, "Chat server", "채팅 서버");
-        short_heading = tr(language, "Chat", "채팅");
-    } else if (tier == TIER_BROKER || tier == TIER_DATABASE) {
-        return UI_FIT(column->width, job_name_of_kind(column->first->kind, language), heading,
-                      short_heading);
-    }
-    return UI_FIT(column->width, heading, short_heading);
-}
-
-static bool bands_is_spare(const struct look *snapshot, const struct part *component)
-{
-    if (component->kind == KIND_BALANCER)
-        return component->family != component->id &&
-               look_number(snapshot, component, "addresses") < 2;
-
-    for (uint32_t i = 0; i < snapshot->call_count; i++)
-        if (snapshot->calls[i].copies && snapshot->calls[i].to == component->id)
-            return true;
-    return false;
-}
-
-/* Stranded users belong to a dead server only if nothing before it is dead too. */
-static bool bands_strands_users(const struct frame_context *frame, const struct part *server)
-{
-    const struct look *snapshot = frame->looks[0];
-    for (const struct part *other = snapshot->parts; other < snapshot->parts + snapshot->part_count;
-         other++)
-        if (other != server && (other->kind == KIND_BALANCER || other->kind == KIND_SERVER) &&
-            !other->up)
-            return false;
-    return server->kind == KIND_SERVER && snapshot->status.requests.stranded > 0;
-}
-
-static const char *bands_describe_failure(struct frame_context *frame, const struct part *component,
-                                          int columns)
-{
-    const enum language language = frame->model->language;
-    const char *down = tr(language, "down", "다운");
-    if (bands_strands_users(frame, component)) {
-        const char *count = frame_context_count(frame, frame->looks[0]->status.requests.stranded);
-        return UI_FIT(columns,
-                      frame_context_print(frame, tr(language, "%s stuck", "%s명 고립"), count),
-                      down);
-    }
-    if (component->up && component->paused)
-        return UI_FIT(columns, tr(language, "frozen", "멈춤"), down);
-    if (component->up)
-        return UI_FIT(columns, tr(language, "starting", "시작 중"), tr(language, "start", "시작"));
-    return down;
-}
-
-static const char *bands_describe_role(struct frame_context *frame, const struct part *component,
-                                       enum bands_tier tier, int columns)
-{
-    static const struct words roles[TIERS][2] = {
-        [TIER_BALANCER] = {{{"active", "활성"}}, {{"standby", "예비"}}},
-        [TIER_STORE] = {{{"master", "마스터"}}, {{"replica", "레플리카"}}},
-        [TIER_DATABASE] = {{{"primary", "프라이머리"}}, {{"replica", "레플리카"}}}};
-    static const struct words short_roles[2] = {{{"on", "활성"}}, {{"spare", "예비"}}};
-    const struct look *snapshot = frame->looks[0];
-    const enum language language = frame->model->language;
-
-    if (roles[tier][0].in[language]) {
-        const bool is_spare = bands_is_spare(snapshot, component);
-        if (columns < bands_tiers[tier].width)
-            return short_roles[is_spare].in[language];
-        return roles[tier][is_spare].in[language];
-    }
-    if (component->kind == KIND_SENTINEL)
-        return UI_FIT(columns, "Sentinel", "Sent.");
-    if (component->kind == KIND_MONITOR)
-        return UI_FIT(columns, "Prometheus", "Prom.");
-    if (tier != TIER_SERVER || !bands_is_chat(snapshot) || snapshot->now_ns == 0)
-        return UI_FIT(columns, component->name, short_roles[0].in[language]);
-
-    const char *count = frame_context_count(frame, component->user_count);
-    return UI_FIT(columns, frame_context_print(frame, tr(language, "%s users", "%s명"), count),
-                  count);
-}
-
-static bool bands_was_struck(const struct part *component, const struct bands_options *options)
-{
-    return options->struck && strcmp(options->struck, component->name) == 0;
-}
-
-/* Returns the column after the label. */
-static int bands_draw_component(struct frame_context *frame, struct canvas *canvas,
-                                struct rect cell, const struct part *component,
-                                const struct bands_options *options)
-{
-    const enum bands_tier tier = bands_find_tier(component, options);
-    const bool is_dead = frame_context_is_dead(frame, 0, component);
-    const char *label = component->name;
-    enum style style = STYLE_TEXT;
-
-    if (!options->selected && is_dead)
-        label = bands_describe_failure(frame, component, cell.columns);
-    else if (!options->selected)
-        label = bands_describe_role(frame, component, tier, cell.columns);
-
-    if (is_dead)
-        style = component->up ? STYLE_WARN : STYLE_BAD;
-    else if (component->kind == KIND_MONITOR && look_number(frame->looks[0], component, "firing"))
-        style = STYLE_WARN | STYLE_BOLD;
-    if (!is_dead && bands_was_struck(component, options))
-        ui_text(canvas, cell.row, cell.column - 1, 0, STYLE_BAD, "▼");
-    if (options->is_new && options->is_new(frame, component)) {
-        style = STYLE_YOU | STYLE_BOLD;
-        ui_text(canvas, cell.row, cell.column - 1, 0, style, "+");
-    }
-    if (options->selected && strcmp(options->selected, component->name) == 0) {
-        style = (is_dead ? style : STYLE_YOU) | STYLE_BOLD;
-        ui_text(canvas, cell.row, cell.column - 1, 0, STYLE_YOU, "›");
+    if (bands_is_named(component, options->culprit) && options->culprit_note) {
+        const char *noted = frame_context_print(
+            view->frame, UI_BAD_BOLD("%s") " " UI_BAD("%s"),
+            bands_name_component(view->frame, view->frame->looks[0], options, component),
+            options->culprit_note);
+        view->has_note = ui_width(noted) <= room;
+        if (view->has_note)
+            label = noted;
     }
 
-    const int end =
-        ui_text_ellipsis(canvas, cell.row, cell.column, cell.column + cell.columns, style, label);
+    cell->start = ui_min(column->start, column->limit - ui_min(ui_width(label), room));
+    cell->end = bands_write(view, cell->row, cell->start, column->limit, STYLE_TEXT, label);
     if (options->selected)
-        canvas_spot(canvas, cell.row, cell.column, 1, cell.columns, spot_part(component->name));
-    return end;
+        canvas_spot(view->canvas, view->area.row + cell->row, view->area.column + cell->start, 1,
+                    cell->end - cell->start, spot_part(component->name));
 }
 
-static void bands_draw_host(struct frame_context *frame, struct canvas *canvas, struct rect label,
-                            const struct part *host, const struct bands_options *options)
+/* A sign takes the place of the arrowhead, or the blank after it. */
+static void bands_mark_component(const struct bands_view *view, const struct bands_cell *cell,
+                                 const struct part *component)
 {
-    const enum language language = frame->model->language;
-    const char *note = bands_format_price(frame, host, options);
-    enum style style = STYLE_STRONG, note_style = STYLE_MUTED;
+    const struct bands_options *options = view->layout.options;
+    int column = cell->start - 1;
+    const char *sign = NULL;
 
-    if (host->up && bands_was_struck(host, options))
-        ui_text(canvas, label.row, label.column - 1, 0, STYLE_BAD, "▼");
-    if (!host->up) {
-        note = tr(language, "DEAD", "다운");
-        style = note_style = STYLE_BAD | STYLE_BOLD;
+    if (bands_is_named(component, options->culprit)) {
+        sign = UI_BAD_BOLD("×");
+        column -= !view->layout.detail.is_compact;
+    } else if (bands_is_named(component, options->selected)) {
+        sign = UI_YOU("›");
+    } else if (options->is_new && options->is_new(view->frame, component)) {
+        sign = UI_YOU("+");
+    } else if (bands_is_named(component, options->struck) &&
+               !frame_context_is_dead(view->frame, 0, component)) {
+        sign = UI_BAD("▼");
     }
-    if (!host->up && look_is_booting(frame->looks[0], host)) {
-        note = tr(language, "BOOT", "부팅");
-        style = note_style = STYLE_WARN | STYLE_BOLD;
+    if (sign)
+        bands_write(view, cell->row, column, column + 1, STYLE_TEXT, sign);
+}
+
+static void bands_label_users(struct bands_view *view, struct bands_cell *cell,
+                              const struct part *user)
+{
+    const struct bands_layout *layout = &view->layout;
+    const char *label = bands_name_users(view->frame, layout->options, false);
+    cell->end =
+        bands_write(view, cell->row, 0, layout->columns[TIER_USERS].width, STYLE_TEXT, label);
+    if (layout->options->selected && user == look_user(view->frame->looks[0]))
+        canvas_spot(view->canvas, view->area.row + cell->row, view->area.column, 1, cell->end,
+                    spot_part(user->name));
+}
+
+/* --- Notes ------------------------------------------------------------------------------------ */
+
+/* A note may interrupt a host's border, but not a label or a wire. */
+static bool bands_has_room(const struct bands_view *view, int row, int column, int columns,
+                           bool is_border)
+{
+    const struct canvas *canvas = view->canvas;
+    const int line = view->area.row + row, first = view->area.column + column;
+    if (column < 0 || column + columns > view->layout.width || line >= canvas->rows)
+        return false;
+
+    for (int i = first; i < first + columns; i++)
+        if (strcmp(canvas->cells[line * canvas->columns + i].bytes, is_border ? "─" : " ") != 0)
+            return false;
+    return true;
+}
+
+static bool bands_write_below(const struct bands_view *view, const struct part *component)
+{
+    const struct bands_layout *layout = &view->layout;
+    const struct look *snapshot = view->frame->looks[0];
+    const struct part *host = look_part_id(snapshot, component->machine);
+    const struct bands_cell *cell = &layout->cells[component - snapshot->parts];
+    if (!bands_has_boxes(layout) || !host || cell->tier == TIER_NONE || cell->tier == TIER_USERS)
+        return false;
+
+    const struct bands_cell *band = &layout->cells[host - snapshot->parts];
+    const char *note = frame_context_print(view->frame, " ↑ %s ", layout->options->culprit_note);
+    const int row = cell->row + 1;
+    int column = cell->start - 1;
+    if (column + ui_width(note) >= layout->width) {
+        note = frame_context_print(view->frame, " %s ↑ ", layout->options->culprit_note);
+        column = cell->start + 3 - ui_width(note);
     }
+    if (!bands_has_room(view, row, column, ui_width(note), row == band->row + band->rows))
+        return false;
 
-    const int end = label.column + label.columns;
-    const int column = ui_text_ellipsis(canvas, label.row, label.column, end, style, host->name);
-    ui_right(canvas, label.row, end, note_style, UI_FIT(end - column - 1, note));
+    bands_write(view, row, column, layout->width, STYLE_BAD, note);
+    return true;
 }
 
-static const char *bands_name_users(struct frame_context *frame, const struct bands_layout *layout,
-                                    const struct bands_options *options)
+/* Takes the free place that is nearest to `column`, or else covers the wires. */
+static void bands_write_footer(const struct bands_view *view, int column, const char *text)
 {
-    const enum language language = frame->model->language;
-    const struct part *selected =
-        options->selected ? look_part(frame->looks[0], options->selected) : NULL;
-    if (selected && part_is_user(selected))
-        return frame_context_print(frame, UI_YOU("%s"), selected->name);
-    if (options->omits_traffic) /* Without its wire, the word would head the column of hosts. */
-        return "";
-    if (layout->is_compact)
-        return tr(language, "Users→", "사용자");
-    return tr(language, "Users", "사용자");
+    const struct bands_layout *layout = &view->layout;
+    const int width = ui_min(ui_width(text), layout->width);
+    if (layout->footer == BANDS_NO_ROW)
+        return;
+
+    column = ui_max(0, ui_min(column, layout->width - width));
+    for (int distance = 0; distance < 2 * layout->width; distance++) {
+        const int start = column + (distance % 2 ? -distance : distance) / 2;
+        if (bands_has_room(view, layout->footer, start, width, false)) {
+            column = start;
+            break;
+        }
+    }
+    bands_write(view, layout->footer, column, layout->width, STYLE_TEXT, text);
 }
 
-static void bands_draw_headings(struct frame_context *frame, struct canvas *canvas,
-                                struct rect area, struct bands_layout *layout,
-                                const struct bands_options *options)
+static void bands_draw_note(const struct bands_view *view)
 {
-    const struct bands_column *users = &layout->columns[TIER_USERS];
-    const int start = area.column + users->start;
-    const int end = ui_text_ellipsis(canvas, area.row, start, start + users->width, STYLE_TEXT,
-                                     bands_name_users(frame, layout, options));
-    for (uint32_t i = 0; i < frame->looks[0]->part_count; i++)
-        if (layout->cells[i].tier == TIER_USERS)
-            layout->cells[i].end = end - area.column;
-    if (options->selected && users->first)
-        canvas_spot(canvas, area.row, start, 1, end - start, spot_part(users->first->name));
+    const struct bands_layout *layout = &view->layout;
+    const struct bands_options *options = layout->options;
+    const struct look *snapshot = view->frame->looks[0];
+    const struct part *culprit = options->culprit ? look_part(snapshot, options->culprit) : NULL;
+    if (!culprit || !options->culprit_note || view->has_note || bands_write_below(view, culprit))
+        return;
 
-    for (enum bands_tier tier = TIER_BALANCER; tier < TIERS; tier++)
-        if (layout->columns[tier].first)
-            ui_text(canvas, area.row, area.column + layout->columns[tier].start, 0, STYLE_MUTED,
-                    bands_name_tier(frame, layout, tier));
+    const enum bands_tier tier = layout->cells[culprit - snapshot->parts].tier;
+    const char *name = bands_name_component(view->frame, snapshot, options, culprit);
+    if (tier == TIER_USERS)
+        name = tr(view->frame->model->language, "Users", "사용자");
+    bands_write_footer(view, tier == TIER_NONE ? layout->left : layout->columns[tier].start - 2,
+                       frame_context_print(view->frame, UI_BAD_BOLD("× %s") " " UI_BAD("%s") " ",
+                                           name, options->culprit_note));
+}
+
+static void bands_draw_footer(const struct bands_view *view)
+{
+    const struct bands_layout *layout = &view->layout;
+    const char *name = layout->options->selected;
+    const struct part *selected = name ? look_part(view->frame->looks[0], name) : NULL;
+    const enum language language = view->frame->model->language;
+
+    if (selected && part_is_user(selected) && !layout->detail.has_users)
+        bands_write_footer(view, 0, frame_context_print(view->frame, UI_YOU("›%s"), name));
+    if (layout->omitted_hosts)
+        bands_write(view, layout->rows - 1, 1, layout->width, STYLE_MUTED,
+                    frame_context_print(view->frame,
+                                        tr(language, "%d more hosts", "호스트 %d대 더"),
+                                        layout->omitted_hosts));
+    bands_draw_note(view);
 }
 
 void bands_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                 const struct bands_options *options)
 {
-    const struct look *snapshot = frame->looks[0];
-    struct bands_layout layout;
-    if (area.rows < 2)
+    const struct part *parts = frame->looks[0]->parts;
+    struct bands_view view = {.frame = frame, .canvas = canvas, .area = area};
+    struct bands_layout *layout = &view.layout;
+    if (area.rows < 1)
         return;
 
-    bands_lay_out(&layout, frame, area.columns, true, options);
-    if (layout.rows > area.rows)
-        bands_lay_out(&layout, frame, area.columns, false, options);
-    if (layout.rows > area.rows)
-        bands_clip_rows(&layout, snapshot, area.rows, options->selected);
-
-    bands_draw_headings(frame, canvas, area, &layout, options);
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        const struct bands_cell *band = &layout.cells[i];
-        if (band->row < 0 || band->rows == 0)
+    bands_lay_out(layout, frame, area, options);
+    bands_draw_outlines(&view);
+    for (uint32_t i = 0; i < layout->cell_count; i++) {
+        struct bands_cell *cell = &layout->cells[i];
+        if (cell->row == BANDS_NO_ROW)
             continue;
-        canvas_fill(canvas, area.row + band->row, area.column, band->rows, area.columns,
-                    STYLE_SURFACE);
-        bands_draw_host(frame, canvas,
-                        (struct rect){area.row + band->row, area.column + 1, 1,
-                                      layout.columns[TIER_USERS].width},
-                        &snapshot->parts[i], options);
+        if (cell->rows)
+            bands_label_host(&view, cell, &parts[i]);
+        else if (cell->tier == TIER_USERS)
+            bands_label_users(&view, cell, &parts[i]);
+        else
+            bands_label_component(&view, cell, &parts[i]);
     }
 
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        struct bands_cell *cell = &layout.cells[i];
-        if (cell->row <= 0 || cell->tier == TIER_NONE)
-            continue;
-        const struct bands_column *column = &layout.columns[cell->tier];
-        cell->end =
-            bands_draw_component(
-                frame, canvas,
-                (struct rect){area.row + cell->row, area.column + column->start, 1, column->width},
-                &snapshot->parts[i], options) -
-            area.column;
+    if (!options->omits_traffic)
+        bands_draw_wires(frame, canvas, area, layout);
+    for (uint32_t i = 0; i < layout->cell_count; i++) {
+        const struct bands_cell *cell = &layout->cells[i];
+        if (cell->row != BANDS_NO_ROW && cell->tier != TIER_NONE && cell->tier != TIER_USERS)
+            bands_mark_component(&view, cell, &parts[i]);
     }
-
-    if (layout.omitted_hosts)
-        ui_printf(canvas, area.row + area.rows - 1, area.column + 1, 0, STYLE_MUTED,
-                  tr(frame->model->language, "%d more hosts", "호스트 %d대 더"),
-                  layout.omitted_hosts);
-    if (!options->omits_traffic && !layout.is_compact)
-        bands_draw_wires(frame, canvas, area, &layout);
+    bands_draw_footer(&view);
 }

@@ -1,50 +1,62 @@
 /*
  * Draws the traffic between the bands. Each tier has one vertical wire on its left, and traffic
- * that passes a tier takes the lane below the last band.
+ * that passes a tier takes a row in which that tier has no component.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "lab/modes/brief/bands_layout.h"
 
-#define BANDS_DOT_SPACING 6
+#define BANDS_DOT_SPACING  6
+#define BANDS_STUB_COLUMNS 3 /* The length of the users' wire where they have no label. */
 
 enum { WIRE_UP = 1, WIRE_DOWN = 2, WIRE_LEFT = 4, WIRE_RIGHT = 8 };
 
+/* Where wires share a cell, the last of these wins. */
+enum wire_state { WIRE_NONE, WIRE_BROKEN, WIRE_IDLE, WIRE_FLOWING };
+
 struct bands_wire_cell {
     uint8_t sides;
-    bool is_live;     /* Some of its traffic reaches a component that runs. */
-    const char *head; /* An arrow or a cross at the end of a wire, or NULL. */
+    uint8_t state; /* An enum wire_state. */
+    uint8_t phase; /* The frame of the animation in which a dot is here. */
+    bool is_head;
 };
 
 struct bands_wiring {
     const struct bands_layout *layout;
+    const struct look *snapshot;
     struct bands_wire_cell *cells;
-    int columns;
-    int row, column; /* The end of the wire that is being laid. */
-    bool is_live;
+    int row, column, length; /* The end of the wire that is being laid. */
+    enum wire_state state;
 };
 
-static struct bands_wire_cell *bands_get_wire_cell(const struct bands_wiring *wiring)
+static struct bands_wire_cell *bands_mark_wire(const struct bands_wiring *wiring, unsigned sides)
 {
-    return &wiring->cells[wiring->row * wiring->columns + wiring->column];
+    struct bands_wire_cell *cell =
+        &wiring->cells[wiring->row * wiring->layout->width + wiring->column];
+    cell->sides |= (uint8_t)sides;
+    if (wiring->state > cell->state) {
+        cell->state = (uint8_t)wiring->state;
+        cell->phase = (uint8_t)(wiring->length % BANDS_DOT_SPACING);
+    }
+    return cell;
 }
 
 static void bands_step_wire(struct bands_wiring *wiring, int down, int right, unsigned leaving,
                             unsigned entering)
 {
-    bands_get_wire_cell(wiring)->sides |= (uint8_t)leaving;
-    bands_get_wire_cell(wiring)->is_live |= wiring->is_live;
+    bands_mark_wire(wiring, leaving);
     wiring->row += down;
     wiring->column += right;
-    bands_get_wire_cell(wiring)->sides |= (uint8_t)entering;
-    bands_get_wire_cell(wiring)->is_live |= wiring->is_live;
+    wiring->length++;
+    bands_mark_wire(wiring, entering);
 }
 
 /* Goes to the right first, and then up or down. */
 static void bands_extend_wire(struct bands_wiring *wiring, int row, int column)
 {
-    while (wiring->column < ui_min(column, wiring->columns - 1))
+    while (wiring->column < ui_min(column, wiring->layout->width - 1))
         bands_step_wire(wiring, 0, 1, WIRE_RIGHT, WIRE_LEFT);
     while (wiring->row < row)
         bands_step_wire(wiring, 1, 0, WIRE_DOWN, WIRE_UP);
@@ -52,28 +64,70 @@ static void bands_extend_wire(struct bands_wiring *wiring, int row, int column)
         bands_step_wire(wiring, -1, 0, WIRE_UP, WIRE_DOWN);
 }
 
+static void bands_begin_wire(struct bands_wiring *wiring, int row, int column)
+{
+    wiring->row = row;
+    wiring->column = ui_max(0, ui_min(column, wiring->layout->width - 1));
+    wiring->length = wiring->column;
+    bands_mark_wire(wiring, WIRE_LEFT);
+}
+
+/* Returns BANDS_NO_ROW if there is no way. Traffic never seems to cross a dead host. */
+static int bands_choose_lane(const struct bands_wiring *wiring, const struct bands_cell *from,
+                             const struct bands_cell *to)
+{
+    const struct bands_layout *layout = wiring->layout;
+    if (bands_is_row_free(layout, to->row, from->tier, to->tier))
+        return to->row;
+
+    for (uint32_t i = 0; i < layout->cell_count && from->tier != TIER_USERS; i++) {
+        const struct bands_cell *cell = &layout->cells[i];
+        const struct part *host =
+            look_part_id(wiring->snapshot, wiring->snapshot->parts[i].machine);
+        if (cell->tier == from->tier && cell->row != BANDS_NO_ROW && host && host->up &&
+            bands_is_row_free(layout, cell->row, from->tier, to->tier))
+            return cell->row;
+    }
+
+    if (layout->lane != BANDS_NO_ROW)
+        return layout->lane;
+    return layout->footer;
+}
+
+/* Returns false if the picture has no room for the way between the two. */
+static bool bands_lay_way(struct bands_wiring *wiring, const struct bands_cell *from,
+                          const struct bands_cell *to)
+{
+    const struct bands_layout *layout = wiring->layout;
+    const int trunk = layout->columns[bands_find_next_tier(layout, from->tier)].trunk;
+    const int lane = bands_choose_lane(wiring, from, to);
+    if (from->row == BANDS_NO_ROW || lane == BANDS_NO_ROW || layout->detail.is_compact)
+        return false;
+
+    bands_begin_wire(wiring, from->row, ui_min(from->end + 1, trunk));
+    bands_extend_wire(wiring, lane, trunk);
+    if (lane != to->row)
+        bands_extend_wire(wiring, to->row, layout->columns[to->tier].trunk);
+    return true;
+}
+
 static void bands_lay_wire(struct bands_wiring *wiring, const struct bands_cell *from,
                            const struct bands_cell *to)
 {
     const struct bands_layout *layout = wiring->layout;
-    const enum bands_tier next = bands_find_next_tier(layout, from->tier);
-    if (next != to->tier && !layout->lane)
-        return;
+    const int head = layout->columns[to->tier].start - 2 + layout->detail.is_compact;
+    const bool has_stub = from->tier == TIER_USERS && !layout->detail.is_compact;
 
-    wiring->row = from->row;
-    wiring->column = ui_min(from->end + 1, layout->columns[next].trunk);
-    bands_get_wire_cell(wiring)->sides |= WIRE_LEFT;
-    if (next != to->tier)
-        bands_extend_wire(wiring, layout->lane, layout->columns[next].trunk);
-    bands_extend_wire(wiring, to->row, layout->columns[to->tier].trunk);
-    bands_extend_wire(wiring, to->row, layout->columns[to->tier].start - 2);
-    bands_get_wire_cell(wiring)->head = wiring->is_live ? "▶" : "×";
+    if (!bands_lay_way(wiring, from, to))
+        bands_begin_wire(wiring, to->row, head - has_stub * BANDS_STUB_COLUMNS);
+    bands_extend_wire(wiring, to->row, head);
+    bands_mark_wire(wiring, 0)->is_head = true;
 }
 
 /* Follows the calls from the users onward, so a standby that gets no traffic sends none. */
 static void bands_lay_calls(struct bands_wiring *wiring, const struct frame_context *frame)
 {
-    const struct look *snapshot = frame->looks[0];
+    const struct look *snapshot = wiring->snapshot;
     bool is_reached[LOOK_PARTS] = {false};
 
     for (enum bands_tier tier = TIER_USERS; tier < TIER_OTHER; tier++) {
@@ -90,12 +144,34 @@ static void bands_lay_calls(struct bands_wiring *wiring, const struct frame_cont
                 (tier != TIER_USERS && !is_reached[from - snapshot->parts]))
                 continue;
 
-            wiring->is_live = !frame_context_is_dead(frame, 0, to) && !call->cut;
-            is_reached[to - snapshot->parts] |= wiring->is_live;
-            if (source->row >= 0 && target->row >= 0)
+            wiring->state = WIRE_BROKEN;
+            if (!frame_context_is_dead(frame, 0, to) && !call->cut)
+                wiring->state = bands_has_traffic(snapshot, from, to) ? WIRE_FLOWING : WIRE_IDLE;
+            is_reached[to - snapshot->parts] |= wiring->state != WIRE_BROKEN;
+            if (target->row != BANDS_NO_ROW)
                 bands_lay_wire(wiring, source, target);
         }
     }
+}
+
+/* A wire crosses a host's border, but passes behind its name and state. */
+static bool bands_is_covered(const struct canvas *canvas, int row, int column)
+{
+    if (row >= canvas->rows || column >= canvas->columns)
+        return true;
+
+    const char *glyph = canvas->cells[row * canvas->columns + column].bytes;
+    return strcmp(glyph, " ") != 0 && strcmp(glyph, "─") != 0 && strcmp(glyph, "│") != 0;
+}
+
+/* Without its wire, an arrowhead would seem to come from the label on its left. */
+static void bands_draw_compact_head(struct canvas *canvas, int row, int column,
+                                    const struct bands_wire_cell *cell)
+{
+    if (cell->state == WIRE_FLOWING)
+        ui_text(canvas, row, column, 0, STYLE_FLOW, "●");
+    else if (cell->state == WIRE_BROKEN)
+        ui_text(canvas, row, column, 0, STYLE_BAD, "×");
 }
 
 static void bands_draw_wire_cell(const struct frame_context *frame, struct canvas *canvas, int row,
@@ -103,32 +179,40 @@ static void bands_draw_wire_cell(const struct frame_context *frame, struct canva
 {
     static const char *const glyphs[16] = {" ", "│", "│", "│", "─", "╯", "╮", "┤",
                                            "─", "╰", "╭", "├", "─", "┴", "┬", "┼"};
-    const bool is_flowing = frame->looks[0]->status.values[STATUS_THROUGHPUT] > 0;
-    const unsigned phase = frame->animation_tick % BANDS_DOT_SPACING;
-    const enum style style = cell->is_live ? STYLE_LINE : STYLE_BAD;
+    static const char *const heads[] = {
+        [WIRE_BROKEN] = UI_BAD("×"), [WIRE_IDLE] = UI_LINE("▶"), [WIRE_FLOWING] = UI_FLOW("▶")};
+    const bool is_straight =
+        cell->sides == (WIRE_LEFT | WIRE_RIGHT) || cell->sides == (WIRE_UP | WIRE_DOWN);
+    const char *glyph = glyphs[cell->sides];
 
-    if (cell->head)
-        ui_text(canvas, row, column, 0, style, cell->head);
-    else if (is_flowing && cell->is_live && cell->sides == (WIRE_LEFT | WIRE_RIGHT) &&
-             (unsigned)column % BANDS_DOT_SPACING == phase)
-        ui_text(canvas, row, column, 0, STYLE_FLOW, "●");
-    else
-        ui_text(canvas, row, column, 0, style, glyphs[cell->sides]);
+    if (cell->is_head)
+        glyph = heads[cell->state];
+    else if (cell->state == WIRE_FLOWING && is_straight &&
+             cell->phase == frame->animation_tick % BANDS_DOT_SPACING)
+        glyph = UI_FLOW("●");
+    ui_text(canvas, row, column, 0, cell->state == WIRE_BROKEN ? STYLE_BAD : STYLE_LINE, glyph);
 }
 
 void bands_draw_wires(const struct frame_context *frame, struct canvas *canvas, struct rect area,
                       const struct bands_layout *layout)
 {
+    const int rows = ui_max(layout->rows, layout->footer + 1);
     struct bands_wiring wiring = {
         .layout = layout,
-        .cells = xcalloc((size_t)layout->rows * (size_t)area.columns, sizeof *wiring.cells),
-        .columns = area.columns};
+        .snapshot = frame->looks[0],
+        .cells = xcalloc((size_t)(rows + 1) * (size_t)layout->width, sizeof *wiring.cells)};
     bands_lay_calls(&wiring, frame);
 
     const struct bands_wire_cell *cell = wiring.cells;
-    for (int row = 0; row < layout->rows; row++)
-        for (int column = 0; column < area.columns; column++, cell++)
-            if (cell->sides)
-                bands_draw_wire_cell(frame, canvas, area.row + row, area.column + column, cell);
+    for (int row = area.row; row < area.row + rows; row++) {
+        for (int column = area.column; column < area.column + layout->width; column++, cell++) {
+            if (!cell->sides || bands_is_covered(canvas, row, column))
+                continue;
+            if (layout->detail.is_compact)
+                bands_draw_compact_head(canvas, row, column, cell);
+            else
+                bands_draw_wire_cell(frame, canvas, row, column, cell);
+        }
+    }
     free(wiring.cells);
 }

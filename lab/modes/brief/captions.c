@@ -1,4 +1,5 @@
 /* Words the captions of the design screen. A cause is always one that the run has recorded. */
+#include "lab/app/clock/drive.h"
 #include "lab/app/view/fact_text.h"
 #include "lab/modes/brief/state.h"
 
@@ -26,7 +27,7 @@ static const char *design_describe_chat(struct frame_context *frame, const struc
         status->values[STATUS_LATENCY] > (int64_t)CAPTION_SLOW_NS)
         return tr(language, "Messages are arriving late.", "메시지가 늦게 도착하고 있습니다.");
     if (status->is_underserving)
-        return tr(language, "Some messages are late or missing.",
+        return tr(language, "Some messages are late or undelivered.",
                   "일부 메시지가 늦거나 전달되지 않고 있습니다.");
     if (status->response == STATUS_RESPONDING)
         return caption_describe_health(frame, snapshot, CAPTION_MESSAGES);
@@ -59,36 +60,17 @@ static const char *design_describe_hint(struct frame_context *frame)
                                hint);
 }
 
-/* `is_on_screen` says whether the frame shows the failing run, whose facts may then be quoted. */
-static const char *design_explain_failure(struct frame_context *frame, uint32_t index,
-                                          bool is_on_screen)
+static const char *design_explain_failure(struct frame_context *frame,
+                                          const struct brief_goal *goal)
 {
-    const struct design *design = design_of(frame->model);
-    const struct attempt *attempt = &design->attempt;
-    const struct brief_finding *finding = &attempt->findings[index];
+    const struct brief *brief = design_of(frame->model)->brief;
     const enum language language = frame->model->language;
-    char sentence[CAPTION_TEXT_BYTES] = "";
-    struct text text = TEXT(sentence);
+    if (goal->cause.sentence[language][0])
+        return goal->cause.sentence[language];
 
-    /* The result's own reason may be a level's cause from another run of the same trial. */
-    const char *reason = design->brief->requirements[index].failure_text[language];
-    if (!design->brief->levels)
-        reason = brief_failure_reason(design->brief, &attempt->result, index, language);
-
-    if (finding->cause) {
-        brief_cause_add(&text, &attempt->result.runs[attempt->run], finding, language);
-    } else if (attempt->run == DESIGN_NO_RUN) {
-        brief_finding_add(&text, design->brief, &attempt->result, index, language);
-    } else if (reason) {
-        text_add(&text, reason);
-    } else if (is_on_screen && fact_text_describe_cause(frame, 0).sentence) {
-        text_add(&text, fact_text_describe_cause(frame, 0).sentence);
-    } else {
-        text_printf(&text, tr(language, "The goal \"%s\" failed: ", "\"%s\" 목표 실패: "),
-                    design->brief->requirements[index].description[language]);
-        brief_measured_cell_add(&text, &design->brief->requirements[index], finding, language);
-    }
-    return frame_context_print(frame, "%s", sentence);
+    return frame_context_print(
+        frame, tr(language, "The goal \"%s\" failed: %s", "\"%s\" 목표 실패: %s"),
+        brief->requirements[goal->requirement].description[language], goal->figure[language]);
 }
 
 static const char *design_describe_excess(struct frame_context *frame)
@@ -100,18 +82,39 @@ static const char *design_describe_excess(struct frame_context *frame)
     return frame_context_print(frame, "%s", sentence);
 }
 
-static const char *design_describe_verdict(struct frame_context *frame)
+static const char *design_state_goal(struct frame_context *frame)
 {
     const struct design *design = design_of(frame->model);
-    const struct attempt *attempt = &design->attempt;
     const enum language language = frame->model->language;
-    const int failure = attempt_find_failure(design);
+    if (!design->brief->levels)
+        return design->brief->text[language].asks;
+    return frame_context_print(frame, tr(language, "Goal: %s", "목표: %s"),
+                               levels_get(design->brief, design->levels.level)->goal[language]);
+}
 
-    if (failure >= 0)
+/* Returns "" unless the user has yet to look at an earlier level's list. */
+static const char *design_point_to_level(struct frame_context *frame)
+{
+    const uint32_t level = design_of(frame->model)->attempt.helping_level;
+    if (!level)
+        return "";
+    return frame_context_print(frame,
+                               tr(frame->model->language, "The change that helps is in level %u.",
+                                  "도움이 되는 변경은 레벨 %u에 있습니다."),
+                               level);
+}
+
+static const char *design_describe_verdict(struct frame_context *frame)
+{
+    const struct attempt *attempt = &design_of(frame->model)->attempt;
+    const struct brief_goal *failure = brief_test_find_failure(attempt_get_test(attempt));
+    const enum language language = frame->model->language;
+
+    if (failure)
         return frame_context_print(frame, UI_BAD_BOLD("×") " " UI_STRONG("%s"),
-                                   design_explain_failure(frame, (uint32_t)failure, true));
+                                   design_explain_failure(frame, failure));
     if (attempt->has_failed)
-        return tr(language, UI_STRONG("This trial passes, but another one fails."),
+        return tr(language, UI_STRONG("This test passes, but another one fails."),
                   UI_STRONG("이 테스트는 통과하지만 다른 테스트가 실패합니다."));
     if (!attempt->result.passed)
         return frame_context_print(frame, UI_BAD_BOLD("×") " " UI_STRONG("%s"),
@@ -125,84 +128,100 @@ static const char *design_qualify_verdict(struct frame_context *frame)
 {
     const struct design *design = design_of(frame->model);
     const struct attempt *attempt = &design->attempt;
-    const enum language language = frame->model->language;
-    const uint32_t level = design->brief->trials[attempt->trial].first_level;
+    const struct brief_test *test = attempt_get_test(attempt);
 
     if (design->shows_hint)
         return design_describe_hint(frame);
-    if (attempt->result.passed && design->levels.level > 1)
-        return tr(language, "It passes every trial so far, including those of earlier levels.",
-                  "이전 레벨을 포함해 지금까지의 모든 테스트를 통과합니다.");
-    if (level < design->levels.level)
-        return frame_context_print(frame,
-                                   tr(language,
-                                      "This is a goal of level %u, which must still pass.",
-                                      "레벨 %u의 목표이며, 지금도 통과해야 합니다."),
-                                   level);
     if (!attempt->has_failed)
         return "";
+    if (test == brief_report_find_failure(attempt->report) && attempt->helping_level)
+        return design_point_to_level(frame);
+    if (test->level < design->levels.level && !test->passed)
+        return frame_context_print(frame,
+                                   tr(frame->model->language,
+                                      "This is a goal of level %u, which must still pass.",
+                                      "레벨 %u의 목표이며, 지금도 통과해야 합니다."),
+                                   test->level);
 
     /* A `miss` text has to suit every design, whereas this cause belongs to the present one. */
     const char *cause = fact_text_describe_cause(frame, 0).sentence;
-    if (cause && !design->brief->levels && attempt_find_failure(design) >= 0)
+    if (cause && !design->brief->levels && !test->passed &&
+        frame->looks[0]->now_ns >= attempt_get_stop_ns(design))
         return cause;
     return design_describe_excess(frame);
 }
 
+/* A replay is too short for captions that follow it, so only a pause describes the moment. */
 static const char *design_write_run_caption(struct frame_context *frame)
 {
     const struct design *design = design_of(frame->model);
     const struct attempt *attempt = &design->attempt;
-    const enum language language = frame->model->language;
-
-    if (attempt->is_revealed && frame->looks[0]->now_ns >= attempt_get_stop_ns(design))
+    const bool is_paused_early = !drive_moving(&frame->model->drive) &&
+                                 frame->looks[0]->now_ns < attempt_get_stop_ns(design);
+    if (!is_paused_early && attempt->is_revealed && attempt_get_test(attempt)->done)
         return frame_context_print(frame, "%s\n%s", design_describe_verdict(frame),
                                    design_qualify_verdict(frame));
-    if (attempt->is_decided)
-        return frame_context_print(frame, UI_STRONG("%s") "\n%s", design_describe_system(frame),
-                                   design->shows_hint ? design_describe_hint(frame) : "");
 
+    const char *detail = design->shows_hint ? design_describe_hint(frame) : "";
     uint32_t done = 0;
-    for (uint32_t i = 0; i < attempt->result.run_count; i++)
-        done += attempt->result.runs[i].done;
-    return frame_context_print(frame,
-                               tr(language, UI_STRONG("%s") "\nRunning the trials: %u of %u done",
-                                  UI_STRONG("%s") "\n테스트 실행 중: %u/%u 완료"),
-                               design_describe_system(frame), done, attempt->result.run_count);
+    for (uint32_t i = 0; i < attempt->report->test_count; i++)
+        done += attempt->report->tests[i].done;
+    if (!attempt->is_decided || !attempt_get_test(attempt)->done)
+        detail = frame_context_print(frame,
+                                     tr(frame->model->language, "Running the tests: %u of %u done",
+                                        "테스트 실행 중: %u/%u 완료"),
+                                     done, attempt->report->test_count);
+
+    const char *headline =
+        is_paused_early ? design_describe_system(frame) : design_state_goal(frame);
+    return frame_context_print(frame, UI_STRONG("%s") "\n%s", headline, detail);
 }
 
 static const char *design_describe_last_run(struct frame_context *frame)
 {
     const struct design *design = design_of(frame->model);
-    const enum language language = frame->model->language;
-    const int failure = attempt_find_failure(design);
-    const char *format =
-        tr(language, UI_BAD_BOLD("×") " Last run: %s", UI_BAD_BOLD("×") " 직전 실행: %s");
+    const struct brief_goal *failure = attempt_find_failure(design);
+    const char *format = tr(frame->model->language, UI_BAD_BOLD("×") " Last run: %s %s",
+                            UI_BAD_BOLD("×") " 이전 실행: %s %s");
 
     if (design->shows_hint)
         return design_describe_hint(frame);
-    /* A fault that the user has injected into the design matters more than an earlier trial. */
+    /* A fault that the user has injected into the design matters more than an earlier test. */
     if (!design->brief->levels && session_touched(frame->model->session) != TIME_NEVER)
         return design_describe_system(frame);
-    if (failure >= 0)
-        return frame_context_print(frame, format,
-                                   design_explain_failure(frame, (uint32_t)failure, false));
+    if (failure)
+        return frame_context_print(frame, format, design_explain_failure(frame, failure),
+                                   design_point_to_level(frame));
     if (design->attempt.is_decided && design_describe_excess(frame)[0])
-        return frame_context_print(frame, format, design_describe_excess(frame));
+        return frame_context_print(frame, format, design_describe_excess(frame), "");
     return "";
 }
 
-const char *design_write_caption(struct frame_context *frame)
+static const char *design_ask_for_change(const struct model *model, bool is_phone)
+{
+    const enum language language = model->language;
+    if (!design_of(model)->brief->levels)
+        return tr(language, "This design has just failed. Change it with a or e.",
+                  "방금 실패한 설계입니다. a 또는 e로 설계를 바꾸세요.");
+    if (is_phone)
+        return tr(language, "Tap a change first.", "먼저 변경을 선택하세요.");
+    return tr(language, "Choose a change with Space.", "Space로 변경을 선택하세요.");
+}
+
+const char *design_write_caption(struct frame_context *frame, const struct canvas *canvas)
 {
     const struct design *design = design_of(frame->model);
-    const enum language language = frame->model->language;
     if (design->stage == STAGE_RUN)
         return design_write_run_caption(frame);
 
-    const char *goal = design->brief->text[language].asks;
-    if (design->brief->levels)
-        goal = frame_context_print(frame, tr(language, "Goal: %s", "목표: %s"),
-                                   levels_get(design->brief, design->levels.level)->goal[language]);
-    return frame_context_print(frame, UI_STRONG("%s") "\n%s", goal,
-                               design_describe_last_run(frame));
+    if (design->asks_for_change && attempt_is_unchanged(design))
+        return frame_context_print(frame, UI_YOU("%s") "\n%s",
+                                   design_ask_for_change(frame->model, canvas->phone),
+                                   design_describe_last_run(frame));
+
+    /* A phone has no room for both. */
+    const char *last_run = design_describe_last_run(frame);
+    if (canvas->phone && last_run[0])
+        return last_run;
+    return frame_context_print(frame, UI_STRONG("%s") "\n%s", design_state_goal(frame), last_run);
 }

@@ -20,7 +20,7 @@ static void release_open_design(struct model *model)
         return;
     while (design->undo_count)
         free(design->undo_stack[--design->undo_count]);
-    attempt_close(&design->attempt);
+    attempt_clear(&design->attempt);
     level_release(&design->levels);
     free(design->text);
     free(design->reference_text);
@@ -65,6 +65,7 @@ void design_enter_stage(struct model *model, enum design_stage stage)
         design_restart(model);
 
     design->stage = stage;
+    design->asks_for_change = false;
     design->shows_hint &= stage == STAGE_CHANGE;
     if (stage == STAGE_RUN && design->brief->levels)
         design->hint = 0;

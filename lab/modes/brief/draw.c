@@ -1,27 +1,54 @@
 /* Lays out the stages of the design screen. */
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/live_panel.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/brief/bands.h"
 #include "lab/modes/brief/state.h"
 
-#define DESIGN_PAGE_ROWS   400 /* The most rows that a page can scroll through. */
-#define DESIGN_MAX_BUTTONS 5
+#define DESIGN_MAX_BUTTONS 6
 
-const char *design_amount(struct frame_context *frame, uint64_t amount)
+/* The budget's dollars follow the table of prices, and only its won decide the verdict. */
+struct money design_convert_budget(uint64_t budget, bool is_in_won)
 {
-    char text[64] = "";
-    brief_money_add(&TEXT(text), design_of(frame->model)->brief, amount, frame->model->language);
+    const struct prices *prices = prices_get();
+    if (!is_in_won)
+        return (struct money){.cents = budget};
+    if (!prices->count || !prices->rows[prices->count - 1].monthly.won)
+        return (struct money){.won = budget};
+
+    const struct money rate = prices->rows[prices->count - 1].monthly;
+    const uint64_t dollars = (budget * rate.cents / rate.won + 50) / 100;
+    return (struct money){budget, 100 * dollars};
+}
+
+void design_append_money(struct text *to, struct money money, bool is_in_won,
+                         enum language language)
+{
+    money_add_dollars(to, money.cents);
+    if (!is_in_won)
+        return;
+
+    text_add(to, " (");
+    money_add_won(to, money.won, language);
+    text_add_char(to, ')');
+}
+
+static const char *design_format_money(struct frame_context *frame, struct money money,
+                                       bool has_won)
+{
+    char text[96] = "";
+    design_append_money(&TEXT(text), money, has_won, frame->model->language);
     return frame_context_print(frame, "%s", text);
 }
 
-static const char *design_price_host(struct frame_context *frame, const struct part *host)
+const char *design_price_host(struct frame_context *frame, const struct part *host)
 {
     const struct brief *brief = design_of(frame->model)->brief;
     const struct price *price = cost_of_snapshot_machine(prices_get(), frame->looks[0], host).price;
     if (!price || brief_provides(brief, host->name))
         return NULL;
-    return design_amount(frame, brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents);
+    return design_format_money(frame, price->monthly, false);
 }
 
 /* --- The header and the buttons --------------------------------------------------------------- */
@@ -31,12 +58,13 @@ static const char *design_describe_cost(struct frame_context *frame, bool is_sho
     const struct design *design = design_of(frame->model);
     const enum language language = frame->model->language;
     const struct cost cost = design_monthly_cost(frame->model);
-    const uint64_t amount = brief_is_in_won(design->brief) ? cost.monthly.won : cost.monthly.cents;
+    const bool is_in_won = brief_is_in_won(design->brief);
+    const uint64_t amount = is_in_won ? cost.monthly.won : cost.monthly.cents;
     uint64_t budget = design->brief->budget;
     if (design->brief->levels)
         budget = levels_get(design->brief, design->levels.level)->budget;
 
-    const char *figure = design_amount(frame, amount);
+    const char *figure = design_format_money(frame, cost.monthly, is_in_won);
     if (cost.too_large_count)
         figure = tr(language, "no price", "요금 미정");
     const enum style style =
@@ -44,8 +72,9 @@ static const char *design_describe_cost(struct frame_context *frame, bool is_sho
     figure = frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), figure);
 
     const char *format = tr(language, "%s of %s a month", "월 %s / 예산 %s");
-    return frame_context_print(frame, is_short ? "%s/%s" : format, figure,
-                               design_amount(frame, budget));
+    return frame_context_print(
+        frame, is_short ? "%s/%s" : format, figure,
+        design_format_money(frame, design_convert_budget(budget, is_in_won), is_in_won));
 }
 
 static struct rect design_draw_header(struct frame_context *frame, struct canvas *canvas)
@@ -55,6 +84,8 @@ static struct rect design_draw_header(struct frame_context *frame, struct canvas
     const enum language language = frame->model->language;
     struct page_header header = {.title = brief->text[language].title,
                                  .right = design_describe_cost(frame, canvas->phone)};
+    if (ui_width(header.title) + ui_width(header.right) + 4 > canvas->columns)
+        header.right = design_describe_cost(frame, true);
     if (!brief->levels || design->stage == STAGE_ENDING)
         return page_header(canvas, &header);
 
@@ -93,6 +124,18 @@ static const char *design_name_next_step(struct frame_context *frame, bool is_sh
     return tr(language, "Finish", "마무리");
 }
 
+static struct ui_button design_make_level_button(struct frame_context *frame,
+                                                 const struct canvas *canvas)
+{
+    const enum language language = frame->model->language;
+    const char *format = tr(language, "Changes of level %u", "레벨 %u의 변경");
+    if (canvas->phone)
+        format = tr(language, "Level %u", "레벨 %u");
+    return (struct ui_button){.key = "Tab",
+                              .label = frame_context_print(
+                                  frame, format, changes_find_next_level(design_of(frame->model)))};
+}
+
 static int design_list_buttons(struct frame_context *frame, const struct canvas *canvas,
                                struct ui_button buttons[DESIGN_MAX_BUTTONS])
 {
@@ -113,9 +156,8 @@ static int design_list_buttons(struct frame_context *frame, const struct canvas 
             (struct ui_button){.key = "c", .label = tr(language, "Edit the code", "코드 편집")};
     if (design_offers_hint(model))
         buttons[count++] = (struct ui_button){.key = "h", .label = tr(language, "Hint", "힌트")};
-    if (design->stage == STAGE_CHANGE && design->levels.level > 1 && canvas->phone)
-        buttons[count++] =
-            (struct ui_button){.key = "Tab", .label = tr(language, "Earlier", "이전 레벨")};
+    if (design->stage == STAGE_CHANGE && design->levels.level > 1)
+        buttons[count++] = design_make_level_button(frame, canvas);
     if (design_offers_reference(model))
         buttons[count++] = (struct ui_button){
             .key = "o", .label = tr(language, "Open the reference design", "참고 설계 열기")};
@@ -130,209 +172,154 @@ static int design_list_buttons(struct frame_context *frame, const struct canvas 
         buttons[count++] =
             (struct ui_button){.key = "w", .label = tr(language, "Save a summary", "요약 저장")};
     }
+    if (canvas->phone && canvas->scroll_most && model->scroll < canvas->scroll_most)
+        buttons[count++] = (struct ui_button){"PgDn", "↓", .columns = TAP_COLUMNS};
+    else if (canvas->phone && canvas->scroll_most)
+        buttons[count++] = (struct ui_button){"Home", "↑", .columns = TAP_COLUMNS};
     if (canvas->phone)
         buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
     return count;
 }
 
-/* On a phone, the first button takes the width that the others leave. */
-static void design_draw_buttons(struct frame_context *frame, struct canvas *canvas,
-                                struct rect area)
-{
-    struct ui_button buttons[DESIGN_MAX_BUTTONS];
-    const int count = design_list_buttons(frame, canvas, buttons), gap = 2 - canvas->phone;
-    const bool is_padded = area.rows >= TAP_ROWS;
-    area.row += is_padded;
-
-    if (canvas->phone && canvas->scroll_most) {
-        const bool is_at_end = frame->model->scroll >= canvas->scroll_most;
-        page_scroll_button(canvas, &area, is_at_end ? "Home" : "PgDn", is_at_end);
-    }
-    if (canvas->phone) {
-        buttons[0].columns = area.columns;
-        for (int i = 1; i < count; i++)
-            buttons[0].columns -= ui_button_width(canvas, &buttons[i]) + gap;
-    }
-
-    for (int i = 0, column = area.column; i < count; i++) {
-        buttons[i].padded = is_padded;
-        column = ui_button(canvas, area.row, column, &buttons[i]) + gap;
-    }
-}
-
-static struct rect design_take_button_rows(const struct canvas *canvas, struct rect *body)
-{
-    return live_take_last_rows(body, canvas->phone || canvas->large ? TAP_ROWS : 1);
-}
-
 /* --- Run and Change --------------------------------------------------------------------------- */
 
-static int design_count_caption_rows(const struct canvas *canvas, struct rect body,
-                                     const char *caption)
+/* The marks appear at the end of a failed test. The system may have recovered by then, so a test
+ * without a culprit marks what its fault hit. */
+static struct bands_options design_mark_failure(const struct frame_context *frame)
 {
-    return ui_max(live_layout_get_caption_rows(canvas), ui_paragraph_rows(body.columns, caption));
-}
-
-/* A system may have recovered by the end of a failed trial, so the picture marks what was hit. */
-static const char *design_find_struck(const struct design *design)
-{
+    const struct design *design = design_of(frame->model);
     const struct attempt *attempt = &design->attempt;
-    if (!attempt->is_revealed || attempt->run == DESIGN_NO_RUN || attempt_find_failure(design) < 0)
-        return NULL;
-    return attempt->result.runs[attempt->run].fault_target;
+    const struct brief_test *test = attempt_get_test(attempt);
+    const struct brief_goal *failure = brief_test_find_failure(test);
+    struct bands_options bands = {0};
+    if (!failure || !attempt->is_revealed || !attempt->has_replay ||
+        frame->looks[0]->now_ns < attempt_get_stop_ns(design))
+        return bands;
+
+    const char *note = failure->cause.mark[frame->model->language];
+    if (look_part(frame->looks[0], failure->cause.component)) {
+        bands.culprit = failure->cause.component;
+        bands.culprit_note = note[0] ? note : NULL;
+    } else {
+        bands.struck = attempt->result.runs[test->run].fault_target;
+    }
+    return bands;
 }
 
 static void design_draw_run(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    const struct bands_options bands = {.struck = design_find_struck(design_of(frame->model))};
-    const char *caption = design_write_caption(frame);
-    const int table_rows = goals_count_rows(frame->model, canvas, false);
-    const bool has_panel = live_panel_get_inherited(frame->model);
+    const struct model *model = frame->model;
+    const char *caption = design_write_caption(frame, canvas);
+    const bool has_panel = live_panel_get_inherited(model);
+    struct bands_options bands = design_mark_failure(frame);
     struct panel panel;
     if (has_panel)
         replay_make_panel(&panel, frame);
 
-    const struct live_layout layout = live_layout_divide(
-        canvas, body,
-        &(struct live_content){
-            .caption_rows = design_count_caption_rows(canvas, body, caption),
-            .compact_picture_rows = bands_count_rows(frame, body.columns, false, &bands),
-            .full_picture_rows = bands_count_rows(frame, body.columns, !canvas->phone, &bands),
-            .panel = has_panel ? &panel : NULL,
-            .table_rows = table_rows,
-            .spaced_table_rows = table_rows,
-            .has_buttons = true});
+    /* The forms are chosen for a caption of the usual height, so that a verdict changes neither. */
+    struct live_content content = {.caption_rows = live_layout_get_caption_rows(canvas),
+                                   .panel = has_panel ? &panel : NULL,
+                                   .table_rows = results_count_rows(model, canvas, body.columns, 0),
+                                   .has_buttons = true};
+    int room = live_layout_find_picture_room(canvas, body, &content, PANEL_LOW_PLOT_ROWS);
+
+    /* A small screen has no gaps of its own, so it keeps a footer and a row above the goals. */
+    bands.has_footer = canvas->phone || canvas->rows < LIVE_GAP_ROWS;
+    room -= bands.has_footer;
+    const int stripe_rows = bands_choose_form(frame, body.columns, 0, &bands);
+    const int table_rows =
+        results_count_rows(model, canvas, body.columns, content.table_rows + room - stripe_rows);
+
+    room -= table_rows - content.table_rows;
+    content.table_rows = content.spaced_table_rows = table_rows;
+    content.compact_picture_rows = bands_choose_form(frame, body.columns, room, &bands);
+    content.caption_rows = ui_paragraph_rows(body.columns, caption);
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
+
+    /* The gap below the picture is its footer. */
+    layout.areas[LIVE_PICTURE].rows = layout.areas[LIVE_CARDS].row - layout.areas[LIVE_PICTURE].row;
+    if (!has_panel)
+        layout.areas[LIVE_PICTURE].rows = content.compact_picture_rows;
 
     ui_paragraph(canvas, layout.areas[LIVE_CAPTION], 0, STYLE_TEXT, caption);
     bands_draw(frame, canvas, layout.areas[LIVE_PICTURE], &bands);
     if (has_panel)
         panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
-    goals_draw(frame, canvas, layout.areas[LIVE_TABLE], false);
-    design_draw_buttons(frame, canvas, layout.areas[LIVE_BUTTONS]);
+    /* A phone's card may be too low for a finger, so its target reaches up into the footer. */
+    if (has_panel && canvas->phone)
+        canvas_spot(canvas, layout.areas[LIVE_CARDS].row - 1, body.column, TAP_ROWS, body.columns,
+                    spot_key("C"));
+    results_draw(frame, canvas, layout.areas[LIVE_TABLE]);
 }
 
-static void design_draw_change(struct frame_context *frame, struct canvas *canvas, struct rect body)
+/* The caption's gap is also its room to grow, so that a hint does not move the list. */
+static void design_draw_caption(struct frame_context *frame, struct canvas *canvas,
+                                struct rect *body, int spare_rows)
+{
+    const char *caption = design_write_caption(frame, canvas);
+    const int rows = ui_max(ui_paragraph_rows(body->columns, caption),
+                            ui_min(live_layout_get_caption_rows(canvas) + 1, spare_rows));
+    ui_paragraph(canvas, live_take_rows(body, rows), 0, STYLE_TEXT, caption);
+}
+
+/* The list comes first, then the picture, then the failed goals, and last the boxes. */
+static void design_draw_changes(struct frame_context *frame, struct canvas *canvas,
+                                struct rect body)
 {
     const struct model *model = frame->model;
-    const bool has_levels = design_of(model)->brief->levels;
-    struct bands_options bands = {.price = design_price_host, .selected = model->selected};
-    int list_rows = goals_count_rows(model, canvas, true);
-    if (has_levels) {
-        bands = (struct bands_options){design_price_host, level_is_new, .omits_traffic = true};
-        list_rows = changes_count_rows(model, canvas, body.columns);
+    struct bands_options bands = {
+        .price = design_price_host, .is_new = level_is_new, .omits_traffic = true};
+    const int list_rows = changes_count_rows(model, canvas, body.columns, false);
+    int picture_rows = bands_choose_form(frame, body.columns, 0, &bands);
+    design_draw_caption(frame, canvas, &body, body.rows - list_rows - picture_rows);
+
+    const int spare = body.rows - list_rows - picture_rows - 1;
+    int failed_rows = results_count_failed_rows(model, canvas);
+    failed_rows = ui_max(0, ui_min(failed_rows + (failed_rows > 0), spare - 1));
+    picture_rows =
+        bands_choose_form(frame, body.columns, picture_rows + spare - failed_rows, &bands);
+    if (body.rows - picture_rows >= changes_count_rows(model, canvas, body.columns, true)) {
+        bands_draw(frame, canvas, live_take_rows(&body, picture_rows), &bands);
+        live_take_rows(&body, spare >= 0);
     }
 
-    const char *caption = design_write_caption(frame);
-    design_draw_buttons(frame, canvas, design_take_button_rows(canvas, &body));
-    int rows = bands_count_rows(frame, body.columns, false, &bands);
+    changes_draw(frame, canvas, body, failed_rows);
+}
 
-    /* The caption's gap is also its room to grow, so that a hint does not move the list. */
-    const int caption_rows =
-        ui_max(ui_paragraph_rows(body.columns, caption),
-               ui_min(live_layout_get_caption_rows(canvas) + 1, body.rows - list_rows - rows - 1));
-    ui_paragraph(canvas, live_take_rows(&body, caption_rows), 0, STYLE_TEXT, caption);
+/* The picture takes precedence over a long table of goals. */
+static void design_draw_editor(struct frame_context *frame, struct canvas *canvas, struct rect body)
+{
+    struct bands_options bands = {
+        .price = design_price_host, .selected = frame->model->selected, .has_footer = true};
+    const int goal_rows = goals_count_rows(frame->model, canvas, body.columns);
+    design_draw_caption(frame, canvas, &body,
+                        body.rows - goal_rows - bands_choose_form(frame, body.columns, 0, &bands));
 
-    /* The picture takes precedence over a long table of goals, but not over the changes. */
-    rows = ui_min(rows, ui_max(body.rows - list_rows, has_levels ? 0 : body.rows / 2));
-    const int spare = body.rows - list_rows - rows;
-    const int spaced_rows = bands_count_rows(frame, body.columns, true, &bands);
-    if (!canvas->phone && canvas->rows >= LIVE_GAP_ROWS && spare >= spaced_rows - rows + 3)
-        rows = spaced_rows;
-
+    const int room = body.rows - goal_rows;
+    const int rows =
+        ui_min(bands_choose_form(frame, body.columns, room, &bands), ui_max(room, body.rows / 2));
     bands_draw(frame, canvas, live_take_rows(&body, rows), &bands);
-    live_take_rows(&body, spare > 0);
-    if (has_levels)
-        changes_draw(frame, canvas, body);
-    else
-        goals_draw(frame, canvas, body, true);
-}
-
-/* --- Pages ------------------------------------------------------------------------------------ */
-
-static void design_add_text(struct canvas *sheet, struct rect *room, const char *text)
-{
-    struct rect area = *room;
-    area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
-    live_take_rows(room, ui_paragraph(sheet, area, 0, STYLE_TEXT, text) + 1);
-}
-
-static void design_add_picture(struct frame_context *frame, struct canvas *sheet, struct rect *room,
-                               bool is_spaced)
-{
-    const struct bands_options bands = {
-        .price = design_price_host, .omits_traffic = design_of(frame->model)->stage != STAGE_STORY};
-    const int rows = bands_count_rows(frame, room->columns, is_spaced, &bands);
-    bands_draw(frame, sheet, live_take_rows(room, rows), &bands);
-    live_take_rows(room, 1);
-}
-
-static void design_add_ending(struct frame_context *frame, struct canvas *sheet, struct rect *room)
-{
-    const struct design *design = design_of(frame->model);
-    const enum language language = frame->model->language;
-    if (design->levels.first_design) {
-        frame->looks[0] = design->levels.first_design;
-        ui_text(sheet, live_take_rows(room, 1).row, 0, 0, STYLE_YOU | STYLE_BOLD,
-                tr(language, "Your first design", "처음 설계"));
-        design_add_picture(frame, sheet, room, false);
-        frame->looks[0] = &frame->model->look;
-    }
-
-    ui_text(sheet, live_take_rows(room, 1).row, 0, 0, STYLE_YOU | STYLE_BOLD,
-            tr(language, "Your last design", "최종 설계"));
-    design_add_picture(frame, sheet, room, false);
-    design_add_text(sheet, room, design->page[language]);
-}
-
-/* Returns the number of rows that the page fills. */
-static int design_fill_page(struct frame_context *frame, struct canvas *sheet, bool is_spaced)
-{
-    const struct design *design = design_of(frame->model);
-    struct rect room = ui_whole(sheet);
-    if (design->stage == STAGE_ENDING) {
-        design_add_ending(frame, sheet, &room);
-        return room.row - 1;
-    }
-
-    design_add_text(sheet, &room, design->page[frame->model->language]);
-    if (!design->brief->levels)
-        return room.row - 1;
-    design_add_picture(frame, sheet, &room, is_spaced);
-    if (design->stage != STAGE_STORY)
-        return room.row - 1;
-
-    goals_draw(frame, sheet, live_take_rows(&room, goals_count_rows(frame->model, sheet, false)),
-               false);
-    return room.row;
-}
-
-static void design_draw_page(struct frame_context *frame, struct canvas *canvas, struct rect body)
-{
-    const struct rect buttons = design_take_button_rows(canvas, &body);
-    struct canvas sheet;
-    if (!ui_part_begin(&sheet, canvas, (struct rect){0, 0, DESIGN_PAGE_ROWS, body.columns}))
-        return;
-
-    const int rows = design_fill_page(frame, &sheet, canvas->large);
-    const int first = ui_max(0, ui_min((int)frame->model->scroll, rows - body.rows));
-    canvas_scrolls(canvas, rows, body.rows);
-    page_draw_window(canvas, body, &sheet, first);
-    ui_scrollbar(canvas, body.row, body.column + body.columns, body.rows, first, body.rows, rows);
-    canvas_release(&sheet);
-    design_draw_buttons(frame, canvas, buttons);
+    goals_draw(frame, canvas, body);
 }
 
 void design_draw(const struct model *model, struct canvas *canvas)
 {
     /* This is static because it is large, and only one screen is drawn at a time. */
     static struct frame_context frame;
+    const struct design *design = design_of(model);
+    struct ui_button buttons[DESIGN_MAX_BUTTONS];
     frame_context_init(&frame, model);
     const struct rect body = design_draw_header(&frame, canvas);
+    struct rect above_buttons = body;
+    button_row_reserve(canvas, &above_buttons);
 
-    if (design_of(model)->stage == STAGE_RUN)
+    if (design->stage == STAGE_RUN)
         design_draw_run(&frame, canvas, body);
-    else if (design_of(model)->stage == STAGE_CHANGE)
-        design_draw_change(&frame, canvas, body);
+    else if (design->stage != STAGE_CHANGE)
+        sheet_draw(&frame, canvas, above_buttons);
+    else if (design->brief->levels)
+        design_draw_changes(&frame, canvas, above_buttons);
     else
-        design_draw_page(&frame, canvas, body);
+        design_draw_editor(&frame, canvas, above_buttons);
+    button_row_draw(canvas, buttons, design_list_buttons(&frame, canvas, buttons));
 }

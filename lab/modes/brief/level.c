@@ -90,7 +90,7 @@ void level_open_story(struct model *model, uint32_t level)
     levels->cursor = levels->undo_count = 0;
     if (!level_set_changes(model, changes))
         return;
-    memset(&design->attempt, 0, sizeof design->attempt);
+    attempt_clear(&design->attempt);
     level_remember_placements(model);
     design_enter_stage(model, STAGE_STORY);
 }
@@ -219,10 +219,8 @@ void level_show_hint(struct model *model)
     struct design *design = design_of(model);
     struct level_progress *levels = &design->levels;
     if (design->hint == 0) {
-        const int failure = attempt_find_failure(design);
-        const struct level_cause *cause = NULL;
-        if (failure >= 0)
-            cause = design->attempt.findings[failure].cause;
+        const struct brief_goal *failure = attempt_find_failure(design);
+        const struct level_cause *cause = failure ? failure->cause.declared : NULL;
         levels->hint = levels_choose_hint(design->brief, levels->level, levels->changes, cause);
     }
 

@@ -37,35 +37,31 @@ static void level_show_story(struct model *model)
     design_enter_stage(model, STAGE_STORY);
 }
 
-static bool level_toggle_digit(struct model *model, const struct key *key)
+static bool level_has_previous(const struct model *model)
 {
-    level_toggle_row(model, key->letter - '1');
-    return true;
+    return design_of(model)->levels.level > 1;
 }
 
-static void level_toggle_selected(struct model *model)
+static bool level_has_next(const struct model *model)
 {
-    level_toggle_row(model, design_of(model)->levels.cursor);
+    return design_of(model)->levels.level < design_of(model)->brief->levels->count;
 }
 
-static void level_click_row(struct model *model, int32_t row)
+static bool level_get_choices(const struct model *model, struct choice_list *list)
 {
-    model->message[0] = 0;
-    level_toggle_row(model, (uint32_t)row);
-    model->redraw = true;
+    if (level_is_changing(model))
+        *list = changes_make_choices(model);
+    else if (design_is_replaying(model))
+        *list = tests_make_choices(model);
+    return !design_is_on_page(model);
 }
 
-static void level_step_cursor(struct model *model, int by)
+static void level_list_next(struct model *model)
 {
     struct design *design = design_of(model);
-    struct level_progress *levels = &design->levels;
-    if (design->stage != STAGE_CHANGE) {
-        scroll_step(model, by);
-        return;
-    }
-
-    levels->cursor = step_within(levels->cursor, by,
-                                 levels_get(design->brief, levels->listed_level)->offer_count - 1);
+    level_list_earlier(model,
+                       (int)design->levels.listed_level - (int)changes_find_next_level(design));
+    design->attempt.helping_level = 0;
 }
 
 static void level_open_neighbor(struct model *model, int by)
@@ -82,6 +78,13 @@ static void level_open_neighbor(struct model *model, int by)
 
 static void level_open_menu(struct model *model)
 {
+    design_of(model)->menu_has_tests = false;
+    model->overlay = OVERLAY_MENU;
+}
+
+static void level_open_test_menu(struct model *model)
+{
+    design_of(model)->menu_has_tests = true;
     model->overlay = OVERLAY_MENU;
 }
 
@@ -89,6 +92,9 @@ static unsigned level_list_menu(const struct model *model, struct action rows[ME
 {
     const struct design *design = design_of(model);
     unsigned count = 0;
+    if (design->menu_has_tests && design_is_replaying(model))
+        return tests_list_menu(model, rows);
+
     if (level_has_ended(model)) {
         rows[count++] = (struct action){"s", .words = {"Sandbox", "샌드박스"}};
         rows[count++] = (struct action){"w", .words = {"Save a summary", "요약 저장"}};
@@ -97,35 +103,33 @@ static unsigned level_list_menu(const struct model *model, struct action rows[ME
         rows[count++] = (struct action){"Space", .words = {"Play or pause", "재생, 일시 정지"}};
     if (level_can_change(model))
         rows[count++] = (struct action){"e", .words = {"Change the design", "설계 변경"}};
-    if (level_can_undo(model))
+    if (level_is_changing(model) && level_can_undo(model))
         rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
+    if (design_can_watch_again(model) && !level_has_ended(model))
+        rows[count++] =
+            (struct action){"T", .words = {"Watch the last run again", "이전 실행 다시 보기"}};
 
     rows[count++] = (struct action){"d", .words = {"Read the story", "상황 다시 보기"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
-    if (design->levels.level > 1)
+    if (level_has_previous(model))
         rows[count++] = (struct action){"[", .words = {"Previous level", "이전 레벨"}};
-    if (design->levels.level < design->brief->levels->count)
+    if (level_has_next(model))
         rows[count++] = (struct action){"]", .words = {"Next level", "다음 레벨"}};
     rows[count++] = (struct action){"L", .words = {"한국어", "English"}};
     return count;
 }
 
+static enum listing level_list_undo_key(const struct model *model)
+{
+    return level_is_changing(model) ? ON_LINE : IN_HELP;
+}
+
 static const struct action level_change_keys[] = {
-    {"1-6", ON_LINE, {"on or off", "켜기, 끄기"}, .act = level_toggle_digit},
-    {"Space", UNLISTED, .call = level_toggle_selected},
-    {"Down",
-     ON_LINE,
-     {"read", "설명 보기"},
-     .step = screen_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓"},
-    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    {.also = choice_list_keys},
     {"Tab",
-     ON_LINE,
+     IN_HELP,
      {"earlier levels' changes", "이전 레벨의 변경"},
-     .step = level_list_earlier,
-     .by = 1,
+     .call = level_list_next,
      .here = level_has_earlier_changes},
     {"Shift Tab", UNLISTED, .step = level_list_earlier, .by = -1},
     {0}};
@@ -136,7 +140,7 @@ static const struct action level_ending_keys[] = {
     {0}};
 
 static const struct action level_keys[] = {
-    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = design_take_next_step},
+    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = design_press_main_button},
     {.also = level_change_keys, .here = level_is_changing},
     {.also = level_ending_keys, .here = level_has_ended},
     {.also = design_replay_keys, .here = design_is_replaying},
@@ -147,17 +151,33 @@ static const struct action level_keys[] = {
      {"change the design", "설계 변경"},
      .call = level_start_changing,
      .here = level_can_change},
-    {"u", IF_ROOM, {"undo", "되돌리기"}, .call = level_undo, .here = level_can_undo},
+    {"u",
+     IN_HELP,
+     {"undo", "되돌리기"},
+     .call = level_undo,
+     .here = level_can_undo,
+     .listed = level_list_undo_key},
+    {"T",
+     IN_HELP,
+     {"watch the last run again", "이전 실행 다시 보기"},
+     .call = attempt_watch_again,
+     .here = design_can_watch_again},
     {"d", IN_HELP, {"read the story", "상황 다시 보기"}, .call = level_show_story},
-    {"y", IF_ROOM, {"link", "링크"}, .call = level_share_link},
+    {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = level_share_link},
     {"[",
-     IF_ROOM,
-     {"other levels", "다른 레벨"},
+     IN_HELP,
+     {"previous level", "이전 레벨"},
      .step = level_open_neighbor,
      .by = -1,
-     .shown = "[ ]"},
-    {"]", UNLISTED, .step = level_open_neighbor, .by = 1},
+     .useful = level_has_previous},
+    {"]",
+     IN_HELP,
+     {"next level", "다음 레벨"},
+     .step = level_open_neighbor,
+     .by = 1,
+     .useful = level_has_next},
     {"M", UNLISTED, .call = level_open_menu},
+    {TESTS_MENU_KEY, UNLISTED, .call = level_open_test_menu, .here = design_is_replaying},
     {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home},
     {0}};
 
@@ -166,8 +186,8 @@ const struct screen level_screen = {.name = "level",
                                     .back = TO_HOME,
                                     .draw = design_draw,
                                     .keys = level_keys,
-                                    .step = level_step_cursor,
-                                    .item_clicked = level_click_row,
+                                    .step = design_step,
+                                    .choices = level_get_choices,
                                     .seek = attempt_seek,
                                     .list_menu = level_list_menu,
                                     .lines = level_run_plain,

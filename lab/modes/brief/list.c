@@ -9,6 +9,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/app/view/live.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/course/path/lesson_list.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/brief/state.h"
@@ -18,7 +19,12 @@ enum { REQUIREMENT_COLUMNS = 44 };
 static void list_append_requirements(struct text *to, const struct brief *brief,
                                      enum language language)
 {
-    brief_budget_add(to, brief, brief->budget, language);
+    const bool is_in_won = brief_is_in_won(brief);
+    char budget[96] = "";
+    design_append_money(&TEXT(budget), design_convert_budget(brief->budget, is_in_won), is_in_won,
+                        language);
+    text_printf(to, tr(language, "At most %s a month", "월 %s 이하"), budget);
+
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         const struct brief_requirement *requirement = &brief->requirements[i];
         if (i == 0 || requirement->trial != requirement[-1].trial)
@@ -38,8 +44,10 @@ static struct listed_brief *list_insert_entry(struct briefs *briefs, const struc
     const uint32_t index = brief->levels ? unnumbered : briefs->count;
     struct listed_brief *entry = &briefs->entries[index];
     memmove(entry + 1, entry, (briefs->count++ - index) * sizeof *entry);
-    *entry = (struct listed_brief){
-        .minutes = brief->minutes, .budget = brief->budget, .is_in_won = brief_is_in_won(brief)};
+    *entry = (struct listed_brief){.minutes = brief->minutes,
+                                   .budget =
+                                       design_convert_budget(brief->budget, brief_is_in_won(brief)),
+                                   .is_in_won = brief_is_in_won(brief)};
     if (!brief->levels)
         entry->number = briefs->count - unnumbered;
     return entry;
@@ -88,6 +96,29 @@ static void briefs_read(struct model *model, struct text *error_text)
 
 /* --- drawing ---------------------------------------------------------------------------------- */
 
+/* Fills one column after the other with the levels and their ticks. */
+static void list_draw_levels(struct canvas *canvas, struct rect area, const char *lines, int count)
+{
+    const int column_count = (count + area.rows - 1) / area.rows;
+    const int rows = (count + column_count - 1) / column_count;
+    const int columns = ui_min(area.columns / column_count, REQUIREMENT_COLUMNS);
+
+    for (int i = 0; i < count; i++) {
+        char line[200] = "";
+        const size_t bytes = strcspn(lines, "\n");
+        const int column = area.column + i / rows * columns;
+        text_add_bytes(&TEXT(line), lines, bytes);
+        ui_text_ellipsis(canvas, area.row + i % rows, column, column + columns, STYLE_TEXT, line);
+        lines += bytes + (lines[bytes] != 0);
+    }
+}
+
+/* A small card has room for the levels only in place of the introduction. */
+static bool list_shows_levels(const struct canvas *canvas, const struct listed_brief *entry)
+{
+    return !canvas->large && entry->level_count && entry->is_started;
+}
+
 static void draw_card(const struct model *model, struct canvas *canvas, struct rect area,
                       const struct listed_brief *entry)
 {
@@ -112,9 +143,12 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
     struct rect buttons = live_take_last_rows(&area, 3);
     snprintf(text, sizeof text, "%s\n\n" UI_STRONG("%s"), entry->intro[language],
              entry->question[language]);
-    ui_paragraph(canvas, area, 0, STYLE_TEXT,
-                 ui_paragraph_rows(area.columns, text) <= area.rows ? text
-                                                                    : entry->question[language]);
+    if (list_shows_levels(canvas, entry) && area.rows > 0)
+        list_draw_levels(canvas, area, entry->requirements[language], (int)entry->level_count);
+    else if (ui_paragraph_rows(area.columns, text) <= area.rows)
+        ui_paragraph(canvas, area, 0, STYLE_TEXT, text);
+    else
+        ui_paragraph(canvas, area, 0, STYLE_TEXT, entry->question[language]);
     ui_button(canvas, buttons.row + 1, buttons.column,
               &(struct ui_button){"Enter",
                                   entry->is_started
@@ -123,44 +157,50 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
                                   .primary = true, .padded = true});
 }
 
+static void list_append_state(struct text *to, const struct listed_brief *entry,
+                              enum language language)
+{
+    char amount[96] = "";
+    design_append_money(&TEXT(amount), entry->has_passed ? entry->best_cost : entry->budget,
+                        entry->is_in_won, language);
+
+    if (entry->has_passed)
+        text_printf(to, tr(language, UI_GOOD("passed at %s"), UI_GOOD("통과, 월 %s")), amount);
+    else if (!entry->number && entry->is_started)
+        text_printf(to, tr(language, "%u of %u levels passed", "레벨 %u/%u 통과"),
+                    entry->passed_level_count, entry->level_count);
+    else if (!entry->number)
+        text_add(to, tr(language, "start here", "여기서 시작"));
+    else
+        text_printf(to, tr(language, "budget %s", "예산 %s"), amount);
+}
+
+static const char *list_get_mark(const struct listed_brief *entry)
+{
+    if (entry->has_passed)
+        return UI_GOOD("✓");
+    return entry->is_started ? UI_YOU("●") : UI_LINE("○");
+}
+
 static void draw_row(const struct model *model, struct canvas *canvas, struct rect area,
                      uint32_t index)
 {
     const struct briefs *briefs = briefs_of(model);
     const struct listed_brief *entry = &briefs->entries[index];
-    enum language language = model->language;
-    char amount[64] = "", state[120];
-    bool selected = index == briefs->cursor;
-    money_add_amount(&TEXT(amount), entry->has_passed ? entry->best_cost : entry->budget,
-                     entry->is_in_won, language);
-    snprintf(state, sizeof state,
-             entry->has_passed   ? tr(language, UI_GOOD("passed at %s"), UI_GOOD("통과, 월 %s"))
-             : entry->is_started ? tr(language, "in progress, budget %s", "진행 중, 예산 %s")
-                                 : tr(language, "budget %s", "예산 %s"),
-             amount);
-    if (!entry->number && !entry->has_passed && entry->is_started)
-        snprintf(state, sizeof state, tr(language, "%u of %u levels passed", "레벨 %u/%u 통과"),
-                 entry->passed_level_count, entry->level_count);
-    else if (!entry->number && !entry->has_passed)
-        snprintf(state, sizeof state, "%s", tr(language, "start here", "여기서 시작"));
+    const bool selected = index == briefs->cursor;
+    char state[160] = "";
+    list_append_state(&TEXT(state), entry, model->language);
 
-    const struct rect target = area;
-    const int indent = canvas->phone ? 1 : 3;
     if (selected)
         ui_selection(canvas, area);
-    area.row += (area.rows - 1) / 2;
     if (entry->number)
-        ui_printf(canvas, area.row, area.column + indent, 0, STYLE_YOU | STYLE_BOLD, "%2u",
+        ui_printf(canvas, area.row, area.column + 3, 0, STYLE_YOU | STYLE_BOLD, "%2u",
                   entry->number);
-    ui_text(canvas, area.row, area.column + indent + 3 + !canvas->phone, 0, STYLE_TEXT,
-            entry->has_passed   ? UI_GOOD("✓")
-            : entry->is_started ? UI_YOU("●")
-                                : UI_LINE("○"));
-    int end = ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED,
-                       canvas->phone ? "" : state);
-    ui_text_ellipsis(canvas, area.row, area.column + indent + 5 + !canvas->phone, end - 1,
-                     selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, entry->title[language]);
-    canvas_spot(canvas, target.row, target.column, target.rows, target.columns,
+    ui_text(canvas, area.row, area.column + 7, 0, STYLE_TEXT, list_get_mark(entry));
+    const int end = ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED, state);
+    ui_text_ellipsis(canvas, area.row, area.column + 9, end - 1,
+                     selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, entry->title[model->language]);
+    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
                 spot_row((int)index - (int)briefs->cursor));
 }
 
@@ -169,26 +209,42 @@ static void draw_rows(const struct model *model, struct canvas *canvas, struct r
     const struct briefs *briefs = briefs_of(model);
     const enum language language = model->language;
     const int count = (int)briefs->count;
-    const int height = canvas->phone ? ui_max(1, ui_min(TAP_ROWS, (area.rows - 1) / count)) : 1;
     const int visible_count = count + 1 > area.rows ? area.rows - 2 : count;
     const int first =
         ui_max(0, ui_min((int)briefs->cursor - visible_count + 2, count - visible_count));
 
     for (int i = first; i < first + visible_count; i++) {
         if (briefs->entries[i].number == 1) {
-            live_take_rows(&area,
-                           i > first && area.rows > (visible_count - i + first) * height + 1);
+            live_take_rows(&area, i > first && area.rows > visible_count - i + first + 1);
             ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
                        tr(language, "Advanced", "심화"),
-                       canvas->phone ? NULL
-                                     : tr(language, "any design that meets the requirements passes",
-                                          "요구 사항만 충족하면 어떤 설계든 통과합니다"));
+                       tr(language, "any design that meets the requirements passes",
+                          "요구 사항만 충족하면 어떤 설계든 통과합니다"));
         }
-        draw_row(model, canvas, live_take_rows(&area, height), (uint32_t)i);
+        draw_row(model, canvas, live_take_rows(&area, 1), (uint32_t)i);
     }
     if (visible_count < count)
         ui_printf(canvas, area.row, area.column + 9, 0, STYLE_MUTED,
                   tr(language, "↑↓ %d more", "↑↓ %d개 더"), count - visible_count);
+}
+
+static void list_draw_phone_rows(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct briefs *briefs = briefs_of(model);
+    const enum language language = model->language;
+    const struct phone_list list =
+        phone_begin_list(canvas, area, (int)briefs->count, (int)briefs->cursor, language);
+
+    for (int i = list.first; i < list.end; i++) {
+        const struct listed_brief *entry = &briefs->entries[i];
+        char label[160] = "", note[200] = "";
+        text_printf(&TEXT(label), "%s %s", list_get_mark(entry), entry->title[language]);
+        struct text state = TEXT(note);
+        if (entry->number)
+            text_add(&state, tr(language, "Advanced, ", "심화, "));
+        list_append_state(&state, entry, language);
+        phone_draw_row(canvas, &list, i, &(struct phone_row){.label = label, .note = note});
+    }
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
@@ -202,10 +258,13 @@ static void draw(const struct model *model, struct canvas *canvas)
                      tr(language, "No briefs were found.", "설계 과제를 찾지 못했습니다."));
         return;
     }
-    draw_card(model, canvas, live_take_rows(&body, canvas->large ? 16 : 10),
+    draw_card(model, canvas, live_take_rows(&body, canvas->large ? 16 : 10 + canvas->phone),
               &briefs->entries[briefs->cursor]);
     live_take_rows(&body, 1);
-    draw_rows(model, canvas, body);
+    if (canvas->phone)
+        list_draw_phone_rows(model, canvas, body);
+    else
+        draw_rows(model, canvas, body);
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */
@@ -314,5 +373,6 @@ const struct screen briefs_screen = {.name = "briefs",
                                      .keys = keys,
                                      .entry_keys = offers,
                                      .step = step,
+                                     .item_clicked = screen_step,
                                      .open = open_list,
                                      .lines = run_plain_mode};

@@ -7,6 +7,7 @@
 #include "lab/base/words/verb_words.h"
 #include "lab/modes/brief/state.h"
 #include "lab/session/language/script.h"
+#include "lab/session/snapshot/job_name.h"
 #include "sim/engine/minmax.h"
 
 #define REPLAY_MAX_SECONDS 8 /* A replay takes at most this long, if the machine keeps up. */
@@ -26,8 +27,11 @@ static void replay_add_events(struct panel *panel, const struct brief_trial *tri
             continue;
 
         char label[PANEL_LABEL_BYTES] = "";
-        text_printf(&TEXT(label), tr(panel->language, "%s: %s", "%s %s"),
-                    command_word(&line.command, 1), words->label.in[panel->language]);
+        const char *format = tr(panel->language, "{0}: {1}", "{0} {1}");
+        if (strcmp(verb, "destroy") == 0)
+            format = tr(panel->language, "{0} dies", "{0} 장애");
+        TEXT_TEMPLATE(&TEXT(label), format, command_word(&line.command, 1),
+                      words->label.in[panel->language]);
         const bool is_repair = command_effect(&line.command) == EFFECT_RECOVERY;
         panel_add_event(panel, line.time_ns, is_repair ? PANEL_REPAIR : PANEL_FAULT, label);
     }
@@ -94,39 +98,117 @@ void replay_open(struct model *model)
     const struct brief_run *run = NULL;
     char *script = NULL;
     attempt->hold_ns = 0;
-    if (attempt->run != DESIGN_NO_RUN) {
-        run = &attempt->result.runs[attempt->run];
+    attempt->has_replay = false;
+    if (attempt_get_test(attempt)->run != BRIEF_NO_RUN) {
+        run = &attempt->result.runs[attempt_get_test(attempt)->run];
         script = brief_replay(design->brief, design->text, run);
     }
 
     const bool is_open = script && design_show(model, script);
     free(script);
     if (!is_open) {
-        attempt->run = DESIGN_NO_RUN;
         design_show(model, design->text);
         return;
     }
 
     const uint64_t first_ns = replay_prepare_panel(model, run);
+    attempt->has_replay = true;
     attempt->hold_ns = first_ns - min_u64(first_ns, LOOK_SAMPLE_NS);
     while (drive_speed(&model->drive) * REPLAY_MAX_SECONDS < run->end_ns / MS_NS)
         drive_faster(model, 1);
 }
 
+/* --- The panel -------------------------------------------------------------------------------- */
+
+/* A design has several tiers that can fail over, so each marker names its own. */
+static void replay_add_system_event(struct panel *panel, const struct look *snapshot,
+                                    const struct news *event)
+{
+    const struct part *successor = NULL;
+    if (event->what == TRACE_FAILOVER_END || event->what == TRACE_ENDPOINT_MOVED)
+        successor = look_part(snapshot, event->whom);
+    else if (event->what == TRACE_ADDRESS_TAKEN && event->time_ns > SECOND_NS)
+        successor = look_part(snapshot, event->who);
+    if (!successor) {
+        panel_add_system_event(panel, event);
+        return;
+    }
+
+    char label[PANEL_LABEL_BYTES] = "";
+    const char *program = job_name_of_kind(successor->kind, panel->language);
+    if (successor->kind == KIND_BALANCER)
+        program = look_is_nginx(snapshot, successor) ? "nginx" : "HAProxy";
+    text_printf(&TEXT(label), tr(panel->language, "%s failover", "%s 페일오버"), program);
+    panel_add_event(panel, event->time_ns, PANEL_REPAIR, label);
+}
+
+/* Messages that wait in a queue count as downtime, but those that arrive still have a latency. */
+static struct panel_sample replay_read_sample(const struct panel_run *run,
+                                              const struct panel_chart *chart, uint32_t index)
+{
+    struct panel_sample sample = live_panel_read_sample(run, chart, index);
+    if (chart->shape == PANEL_LATENCY && sample.response == STATUS_RESPONDING &&
+        sample.value > (int64_t)SECOND_NS)
+        sample.is_down = false;
+    return sample;
+}
+
+/* Cards of different tests share a scale if they show the same metrics. */
+static uint32_t replay_find_scale(const struct model *model, const struct panel *panel, int card)
+{
+    const struct attempt *attempt = &design_of(model)->attempt;
+    const char *metrics = live_panel_get_inherited(model)->probes.names[card];
+    uint32_t index = 0;
+    while (index < attempt->scale_count &&
+           (attempt->scales[index].field != panel->charts[card].field ||
+            strcmp(attempt->scales[index].metrics, metrics) != 0))
+        index++;
+    return index;
+}
+
+void replay_keep_scales(struct model *model)
+{
+    static struct frame_context frame; /* Static because it is large. */
+    struct attempt *attempt = &design_of(model)->attempt;
+    struct panel panel;
+    frame_context_init(&frame, model);
+    replay_make_panel(&panel, &frame);
+
+    for (int card = 0; card < panel.chart_count; card++) {
+        const uint32_t index = replay_find_scale(model, &panel, card);
+        if (index == DESIGN_MAX_SCALES)
+            continue;
+
+        struct card_scale *scale = &attempt->scales[index];
+        attempt->scale_count += index == attempt->scale_count;
+        *scale = (struct card_scale){.field = panel.charts[card].field,
+                                     .top = panel_find_top(&panel, &panel.charts[card])};
+        text_add(&TEXT(scale->metrics), live_panel_get_inherited(model)->probes.names[card]);
+    }
+}
+
 void replay_make_panel(struct panel *panel, struct frame_context *frame)
 {
     const struct inherited_panel *inherited = live_panel_get_inherited(frame->model);
+    const struct attempt *attempt = &design_of(frame->model)->attempt;
     const struct panel *source = &inherited->in[frame->model->language];
     live_panel_make(panel, frame, 0, &source->window);
     panel->speed = drive_speed(&frame->model->drive);
+    panel->names_all_events = true;
+    panel->runs[0].read = replay_read_sample;
 
-    if (!design_of(frame->model)->attempt.is_decided && !panel->is_playing)
+    if (!attempt->is_decided && !panel->is_playing)
         panel->state = tr(panel->language, "waiting", "대기 중");
 
     /* A card stays even if the design lacks its component, as it may lack a monitor. */
     for (int i = 0; i < BRIEF_MAX_CARDS; i++)
         if (inherited->in->charts[i].field == STATUS_FIELDS)
             panel->charts[i] = inherited->in->charts[i];
+    for (int i = 0; i < panel->chart_count; i++) {
+        const uint32_t index = replay_find_scale(frame->model, panel, i);
+        if (index < attempt->scale_count)
+            panel->charts[i].min_top = attempt->scales[index].top;
+    }
 
     /* The run may still be replaced before its first event, so future events stay hidden. */
     panel->event_count = 0;
@@ -136,5 +218,5 @@ void replay_make_panel(struct panel *panel, struct frame_context *frame)
             panel_add_event(panel, event->time_ns, event->kind, event->label);
     for (uint32_t i = 0; i < frame->event_count; i++)
         if (frame_context_has_event(frame, 0, &frame->events[i]))
-            panel_add_system_event(panel, &frame->events[i]);
+            replay_add_system_event(panel, frame->looks[0], &frame->events[i]);
 }

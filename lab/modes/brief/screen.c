@@ -64,6 +64,37 @@ void design_take_next_step(struct model *model)
         design_enter_stage(model, STAGE_CHANGE);
 }
 
+void design_press_main_button(struct model *model)
+{
+    struct design *design = design_of(model);
+    if (design->stage != STAGE_CHANGE || !attempt_is_unchanged(design)) {
+        design_take_next_step(model);
+        return;
+    }
+
+    if (design->brief->levels)
+        level_show_hint(model);
+    else if (design_offers_hint(model))
+        design_show_hint(model);
+    design->asks_for_change = true;
+}
+
+bool design_can_watch_again(const struct model *model)
+{
+    const struct design *design = design_of(model);
+    return design->stage != STAGE_RUN && design->attempt.evaluation && design->attempt.is_decided;
+}
+
+/* The mouse wheel moves through a list, or else scrolls the page. */
+void design_step(struct model *model, int by)
+{
+    struct choice_list list;
+    if (choice_list_find(model, &list))
+        choice_list_step(model, by);
+    else
+        scroll_step(model, by);
+}
+
 static const char *design_name_play_key(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
@@ -73,8 +104,9 @@ static const char *design_name_play_key(const struct model *model, uint32_t scro
 }
 
 const struct action design_replay_keys[] = {
+    {.also = choice_list_keys},
     {"Space", ON_LINE, {"play", "재생"}, .call = attempt_toggle_play, .says = design_name_play_key},
-    PANEL_KEYS_TIME(ON_LINE, panel_step_session, .group = KEYS_TIME),
+    PANEL_KEYS_TIME(IN_HELP, panel_step_session, .group = KEYS_TIME),
     {"<-", UNLISTED, .step = panel_step_session, .by = -1},
     {"->", UNLISTED, .step = panel_step_session, .by = 1},
     PANEL_KEY_CHART(.group = KEYS_TIME),
@@ -171,17 +203,11 @@ static void remove_design_component(struct model *model)
     design_apply_plan(model, &plan);
 }
 
-static void design_step_vertically(struct model *model, int by)
+static bool design_get_choices(const struct model *model, struct choice_list *list)
 {
     if (design_is_replaying(model))
-        attempt_show_trial(model, by);
-    else
-        scroll_step(model, by);
-}
-
-static bool design_has_other_trials(const struct model *model)
-{
-    return design_is_replaying(model) && design_of(model)->brief->trial_count > 1;
+        *list = tests_make_choices(model);
+    return design_is_replaying(model);
 }
 
 static const struct action build_keys[] = {
@@ -195,7 +221,7 @@ static const struct action build_keys[] = {
      .here = has_selected_component},
     {"Backspace", UNLISTED, .call = remove_design_component, .here = has_selected_component},
     {"u", ON_LINE, {"undo", "되돌리기"}, .call = design_undo},
-    {"w", IF_ROOM, {"save", "저장"}, .call = design_save},
+    {"w", IN_HELP, {"save", "저장"}, .call = design_save},
     {0}};
 
 static const struct action design_change_keys[] = {{.also = tab_keys},
@@ -203,27 +229,20 @@ static const struct action design_change_keys[] = {{.also = tab_keys},
                                                    {.also = clock_keys, .line = IN_HELP},
                                                    {0}};
 
-static const struct action design_trial_keys[] = {
-    {"Down",
-     ON_LINE,
-     {"other trials", "다른 테스트"},
-     .step = screen_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓"},
-    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
-    {0}};
-
 static const struct action keys[] = {
-    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = design_take_next_step},
+    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = design_press_main_button},
     {.also = design_change_keys, .here = design_is_changing},
-    {.also = design_trial_keys, .here = design_has_other_trials},
     {.also = design_replay_keys, .here = design_is_replaying},
     {.also = design_page_keys, .here = design_is_on_page},
     {.also = build_keys, .group = KEYS_BUILD, .here = design_is_changing},
     {.also = build_keys, .group = KEYS_BUILD, .line = IN_HELP},
     {"d", IF_ROOM, {"brief", "과제"}, .call = show_brief, .useful = is_brief_hidden},
     {"h", IN_HELP, {"hint", "힌트"}, .call = design_show_hint, .here = design_offers_hint},
+    {"T",
+     IN_HELP,
+     {"watch the last run again", "이전 실행 다시 보기"},
+     .call = attempt_watch_again,
+     .here = design_can_watch_again},
     {"o",
      IN_HELP,
      {"open the reference design", "참고 설계 열기"},
@@ -249,7 +268,8 @@ const struct screen design_screen = {.name = "design",
                                      .back = TO_HOME,
                                      .draw = design_draw,
                                      .keys = keys,
-                                     .step = design_step_vertically,
+                                     .step = design_step,
+                                     .choices = design_get_choices,
                                      .seek = attempt_seek,
                                      .again = design_restart,
                                      .listener = &design_listener,

@@ -6,6 +6,7 @@
 #ifndef LAB_MODES_BRIEF_STATE_H
 #define LAB_MODES_BRIEF_STATE_H
 
+#include "lab/app/input/choice_list.h"
 #include "lab/app/menus/menu.h"
 #include "lab/modes/brief/rules/levels.h"
 #include "lab/modes/brief/screen.h"
@@ -15,24 +16,57 @@
 
 #define DESIGN_MAX_UNDO   64
 #define MAX_LISTED_BRIEFS 64
-#define DESIGN_NO_RUN     UINT32_MAX
+#define DESIGN_MAX_SCALES 16
 
 enum design_stage { STAGE_STORY, STAGE_RUN, STAGE_CHANGE, STAGE_REVIEW, STAGE_ENDING };
 
-/* The latest verification of a design, and the run of it that is played. */
+/* The highest top that a card's scale has had, so that a smaller loss also looks smaller. */
+struct card_scale {
+    char metrics[3 * NAME_BYTES]; /* "" for a card that shows a field of the status. */
+    enum status_field field;
+    int64_t top;
+};
+
+/* The latest verification of a design, and the test of it that is played. */
 struct attempt {
     struct brief_trying *evaluation; /* NULL once the design has changed. */
     struct brief_result result;
+    struct brief_report *report;   /* NULL until a design has run. */
+    struct brief_report *previous; /* That of the last attempt that reached a verdict, or NULL. */
+    char *text;                    /* The design that ran, and its changes at a level. */
+    uint64_t changes;
+
     bool is_verifying;
-    bool is_decided;     /* The first failing run is known, or every run has passed. */
-    bool has_failed;     /* A goal has failed. The budget does not count here. */
-    bool is_skipping;    /* The user wants the verdict without watching the replay. */
-    bool is_revealed;    /* The replay has reached its stop, so the verdict is shown. */
-    uint32_t trial, run; /* `run` is DESIGN_NO_RUN if the design lacks the trial's target. */
-    uint64_t hold_ns;    /* Until it is decided, the replay waits here, before its first event. */
-    /* The played run's findings for its own trial, and the combined ones for the others. */
-    struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
-    struct brief_finding previous[BRIEF_MAX_REQUIREMENTS]; /* Those of the attempt before. */
+    bool is_decided;  /* The first failing test is known, or every test has passed. */
+    bool has_failed;  /* A goal has failed. The budget does not count here. */
+    bool is_skipping; /* The user wants the verdict without watching the replay. */
+    bool is_revealed; /* A replay has reached its stop, so the verdict is shown. */
+
+    uint32_t test;         /* The selected one, as an index into the report. */
+    uint32_t earlier_test; /* The entry that the earlier levels share plays this test. */
+    bool has_replay;       /* The session shows the selected test, and not the bare design. */
+    uint64_t hold_ns;      /* Until it is decided, the replay waits here, before its first event. */
+
+    /* These outlast an attempt. The test that failed last has no goals, and is not done if there
+     * is none. */
+    struct brief_test last_failure;
+    struct card_scale scales[DESIGN_MAX_SCALES];
+    uint32_t scale_count;
+
+    /* The earlier level that offers a change against the failure, or 0 once it has been listed. */
+    uint32_t helping_level;
+};
+
+/* A row in the list of tests. */
+struct test_entry {
+    uint32_t test;  /* The index of the test that it plays. */
+    bool is_shared; /* It stands for all tests of earlier levels that have not failed. */
+    bool is_done, has_passed;
+};
+
+struct test_list {
+    struct test_entry entries[CHOICE_ROWS_MAX];
+    int count, selected;
 };
 
 /* The user's place in a brief with levels. */
@@ -79,6 +113,8 @@ struct design {
     /* The last hint that was opened, from 1. At a level, 1 is the question and 2 the change. */
     uint32_t hint;
     bool shows_hint;
+    bool asks_for_change; /* The hint came instead of another run of a design that has failed. */
+    bool menu_has_tests;  /* A phone's menu lists the tests instead of the actions. */
 };
 
 struct listed_brief {
@@ -86,8 +122,8 @@ struct listed_brief {
     char intro[LANGUAGES][800], requirements[LANGUAGES][1000];
     uint32_t minutes;
     uint32_t level_count, passed_level_count;
-    uint32_t number;            /* 0 for a brief with levels, which opens by its name. */
-    uint64_t budget, best_cost; /* In won if `is_in_won` is set, and otherwise in cents. */
+    uint32_t number; /* 0 for a brief with levels, which opens by its name. */
+    struct money budget, best_cost;
     bool is_in_won, is_started, has_passed;
 };
 
@@ -143,22 +179,41 @@ uint32_t stored_levels_append_list(struct text *to, const struct model *model,
 /* Verifies the design in the background, and plays its first failing run if it has one.
  * Without a main loop, it returns at the verdict. */
 void attempt_begin(struct model *model);
-/* Ends the verification, because the design has changed. Its findings remain. */
+/* Ends the verification, because the design has changed. Its report remains. */
 void attempt_close(struct attempt *attempt);
+void attempt_clear(struct attempt *attempt); /* Also forgets all earlier attempts. */
 bool attempt_work(struct model *model);
 void attempt_follow_clock(struct model *model);
 uint64_t attempt_get_stop_ns(const struct design *design);
 void attempt_toggle_play(struct model *model);
 void attempt_seek(struct model *model, uint64_t time_ns);
 void attempt_skip(struct model *model); /* Goes to the verdict as fast as it can. */
-void attempt_show_trial(struct model *model, int by);
+void attempt_select_test(struct model *model, uint32_t test);
+void attempt_watch_again(struct model *model); /* The design must not have changed. */
 bool attempt_has_passed(const struct attempt *attempt);
-/* Returns the first failed requirement of the played trial, or -1. */
-int attempt_find_failure(const struct design *design);
+/* Returns whether the design on the screen is the one that has just run without passing. */
+bool attempt_is_unchanged(const struct design *design);
+/* Returns the selected test. A design must have run. */
+const struct brief_test *attempt_get_test(const struct attempt *attempt);
+/* Returns the selected test if it has failed, or else the first one that has, or NULL. */
+const struct brief_test *attempt_find_failed_test(const struct attempt *attempt);
+/* Returns the first failed goal of that test, or NULL. */
+const struct brief_goal *attempt_find_failure(const struct design *design);
+
+/* --- tests.c ---------------------------------------------------------------------------------- */
+/* A phone shows one test, and a tap on it presses this key, which no terminal sends. */
+#define TESTS_MENU_KEY "Ctrl-,"
+struct test_list tests_collect(const struct design *design);
+void tests_append_title(struct text *to, const struct model *model, const struct test_entry *entry);
+/* Returns a styled ✓, × or ○. */
+const char *tests_get_mark(const struct attempt *attempt, const struct test_entry *entry);
+struct choice_list tests_make_choices(const struct model *model);
+unsigned tests_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX]);
 
 /* --- replay.c --------------------------------------------------------------------------------- */
-/* Opens the attempt's run as the session, paused at 0 s, and sets the attempt's `hold_ns`. */
+/* Opens the selected test as the session, paused at 0 s, and sets the attempt's `hold_ns`. */
 void replay_open(struct model *model);
+void replay_keep_scales(struct model *model);
 struct frame_context;
 struct panel;
 void replay_make_panel(struct panel *panel, struct frame_context *frame);
@@ -186,6 +241,10 @@ bool design_offers_hint(const struct model *model);
 bool design_offers_reference(const struct model *model);
 void design_show_hint(struct model *model);
 void design_take_next_step(struct model *model);
+/* Does the same for Enter and the main button, which never repeat a design that has just failed. */
+void design_press_main_button(struct model *model);
+void design_step(struct model *model, int by);
+bool design_can_watch_again(const struct model *model);
 extern const struct action design_replay_keys[], design_page_keys[];
 
 /* --- plain.c ---------------------------------------------------------------------------------- */
@@ -200,17 +259,36 @@ void ending_open_sandbox(struct model *model);
 void ending_save_summary(struct model *model);
 void level_share_link(struct model *model);
 
-/* --- draw.c, captions.c, goals.c and changes.c ------------------------------------------------ */
+/* --- The drawing: draw.c, sheet.c, captions.c, goals.c, results.c and changes.c --------------- */
 void design_draw(const struct model *model, struct canvas *canvas);
-const char *design_amount(struct frame_context *frame, uint64_t amount);
+struct money design_convert_budget(uint64_t budget, bool is_in_won);
+/* Appends the dollars, and beside them the won if the brief's budget is in won. */
+void design_append_money(struct text *to, struct money money, bool is_in_won,
+                         enum language language);
+const char *design_price_host(struct frame_context *frame, const struct part *host);
+/* Draws a story, a review or the ending, which scroll. */
+void sheet_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
 /* Returns the styled caption of the Run or the Change stage. */
-const char *design_write_caption(struct frame_context *frame);
-/* These count their heading. With `lists_all`, the table has every goal of the brief. */
-int goals_count_rows(const struct model *model, const struct canvas *canvas, bool lists_all);
-void goals_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                bool lists_all);
-int changes_count_rows(const struct model *model, const struct canvas *canvas, int columns);
-void changes_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+const char *design_write_caption(struct frame_context *frame, const struct canvas *canvas);
+/* The goals before a run: a level's own, or else all of the brief with their last figures. */
+int goals_count_rows(const struct model *model, const struct canvas *canvas, int columns);
+void goals_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+/* The tests with the goals of the selected one. `max_rows` is only a wish. */
+int results_count_rows(const struct model *model, const struct canvas *canvas, int columns,
+                       int max_rows);
+void results_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+/* The failed goals of the last run, or no rows. */
+int results_count_failed_rows(const struct model *model, const struct canvas *canvas);
+void results_draw_failed(struct frame_context *frame, struct canvas *canvas, struct rect area);
+struct choice_list changes_make_choices(const struct model *model);
+/* Returns the level whose changes Tab lists next. */
+uint32_t changes_find_next_level(const struct design *design);
+/* With `may_scroll`, this is the least height at which the list is still usable. */
+int changes_count_rows(const struct model *model, const struct canvas *canvas, int columns,
+                       bool may_scroll);
+/* The last run's failed goals follow the list, which leaves them at least `failed_rows` rows. */
+void changes_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                  int failed_rows);
 void changes_append_heading(struct text *to, const struct model *model);
 void changes_append_price(struct text *to, const struct model *model, uint32_t row);
 

@@ -23,7 +23,7 @@ void stored_design_read_status(const struct model *model, const struct brief *br
     entry->has_passed =
         progress_design_find(model->progress, brief->id, DESIGN_CHEAPEST_PASSED, &saved, NULL);
     if (entry->has_passed)
-        entry->best_cost = entry->is_in_won ? saved.won : saved.cents;
+        entry->best_cost = (struct money){saved.won, saved.cents};
     if (!brief->levels)
         return;
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/balancer/balancer.h"
+#include "sim/client/offline.h"
 #include "sim/warnings/warnings.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/machine/machine.h"
@@ -419,6 +420,26 @@ const struct figure *look_figure(const struct look *look, const char *name)
 {
     const struct part *part = look_part_of(look, name);
     return part ? look_figure_of(look, part, strchr(name, '.') + 1) : NULL;
+}
+
+void look_count_online_users(struct look *look, struct world *world)
+{
+    const struct part *users = look_part_id(look, look->crowd.client);
+    int64_t counted = 0;
+    for (uint32_t i = 0; i < look->part_count; i++)
+        counted += look->parts[i].user_count;
+    if (!users || counted == 0 ||
+        (counted == look_number(look, users, "connections") && !look->status.requests.offline))
+        return;
+
+    for (uint32_t i = 0; i < look->part_count; i++)
+        look->parts[i].user_count = 0;
+    for (uint32_t number = 1; number <= look->crowd.started_count; number++) {
+        const struct part *server =
+            look_part_id(look, offline_find_server(world, users->id, number));
+        if (server && server->kind == KIND_SERVER)
+            look->parts[server - look->parts].user_count++;
+    }
 }
 
 uint64_t look_setting(const struct look *look, const struct part *part, const char *parameter)

@@ -143,6 +143,10 @@ void look_release(struct look *look);
 typedef bool look_hidden(void *user, const char *metric);
 void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user);
 
+/* A server does not notice at once that a user is cut off or has moved. This corrects each
+ * `user_count` to the users who are online, and may have to follow every connection for that. */
+void look_count_online_users(struct look *look, struct world *world);
+
 /* Of look_take: families and calls (call_graph.c). */
 void look_take_calls(struct look *look, struct world *world);
 

@@ -94,6 +94,7 @@ static const char *const extra_counters[KIND_COUNT][3] = {
     [KIND_MYSQL] = {"statements", "commits"},
     [KIND_MARIADB] = {"statements", "commits"},
     [KIND_POSTGRES] = {"statements", "commits"},
+    [KIND_SERVER] = {"calls", "bus_sent"},
     [KIND_STORE] = {"keyspace_hits", "keyspace_misses"},
     [KIND_BALANCER] = {"retries"}};
 

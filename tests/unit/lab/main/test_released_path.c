@@ -113,7 +113,7 @@ static void assert_design_is_restored(struct lab *lab)
 
     stored_design_read_status(&lab->model, design->brief, &entry);
     assert_true(entry.has_passed);
-    assert_int_equal(entry.best_cost, 20000);
+    assert_int_equal(entry.best_cost.won, 20000);
 }
 
 /* The journal has each kind of record. Its last edit is the repair, which has not been tested. */

@@ -59,17 +59,18 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     add(lab, "Redis", "New host");
     enter(lab);
     assert_shows(lab, "exist only in memory");
-    assert_shows(lab, "3/3 10 s power cut (redis-1)");
+    assert_shows(lab, "10 s power cut (redis-1)");
     assert_shows(lab, "redis-1: Power cut");
     assert_shows(lab, "Sessions lost");
     const struct design *design = design_of(&lab->model);
-    const struct brief_finding *loss = &design->attempt.findings[attempt_find_failure(design)];
+    const struct brief_finding *loss =
+        &design->attempt.result.requirements[attempt_find_failure(design)->requirement];
     assert_int_equal(loss->measured.number, 1000); /* Each of the 1,000 users counts once. */
     assert_int_equal(loss->since_ns, 31 * SECOND_NS);
     assert_int_equal(now_ns(lab), 70 * SECOND_NS);
     assert_int_equal(lab->model.look.status.probes[0], 1000);
     press(lab, KEY_CODE_UP);
-    assert_shows(lab, "This trial passes, but another one fails.");
+    assert_shows(lab, "This test passes, but another one fails.");
     enter(lab);
     assert_shows(lab, "Run this design");
     change(lab, "hub", "Persistence", "AOF");
@@ -86,7 +87,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, progress, clock_ms);
     type(lab, "d");
-    assert_shows(lab, "passed at 40,000 won");
+    assert_shows(lab, "passed at $28 (40,000 won)");
     press(lab, KEY_CODE_ESCAPE);
     open_brief(lab, "shop-sessions");
     assert_non_null(
@@ -138,7 +139,7 @@ static void the_check_runs_in_slices_and_an_edit_ends_it(void **state)
     enter(lab);
     assert_true(update_work(&lab->model));
     assert_true(attempt->is_verifying);
-    assert_shows(lab, "Running the trials");
+    assert_shows(lab, "Running the tests");
 
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "Run this design");
@@ -155,12 +156,12 @@ static void the_picture_and_the_cards_show_the_failed_trial(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     enter(lab);
-    assert_shows(lab, "2/3 Deploy: server restart (shop)");
-    assert_shows(lab, "▼shop");
+    assert_shows(lab, "Test 2 of 3: Deploy: server restart (shop)");
+    assert_shows(lab, "× shop was unavailable");
     assert_int_equal(lab->model.look.status.probes[0], 1000);
 
     lab->model.screen->seek(&lab->model, 25 * SECOND_NS);
-    assert_shows(lab, "× down");
+    assert_shows(lab, "× shop down");
     assert_no_flaw(lab);
     close_lab(lab);
 }

@@ -93,7 +93,7 @@ static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void 
     lab->model.slices = true;
     enter(lab);
     pass(lab, 5 * SECOND_NS);
-    assert_shows(lab, "Running the trials");
+    assert_shows(lab, "Running the tests");
     assert_int_equal(now_ns(lab), attempt->hold_ns);
 
     for (int frame = 0; frame < 1000 && !attempt->is_revealed; frame++) {
@@ -102,7 +102,7 @@ static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void 
             continue;
     }
     assert_shows(lab, "nothing has restarted the containers");
-    assert_shows(lab, "This is a goal of level 2");
+    assert_shows(lab, "Level 2: Power cut on host-1");
     assert_int_equal(now_ns(lab), 65 * SECOND_NS);
 
     type(lab, "<");
@@ -122,7 +122,7 @@ static void the_picture_shows_who_is_stranded(void **state)
     assert_shows(lab, "+chat-a");
     enter(lab);
     assert_shows(lab, "host-2 DEAD");
-    assert_shows(lab, "× 500 stuck");
+    assert_shows(lab, "× chat-b 500 users wait");
     assert_shows(lab, "500 users still wait");
     close_lab(lab);
 }

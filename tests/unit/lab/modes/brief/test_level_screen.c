@@ -1,0 +1,116 @@
+/* Checks what a level shows about its tests: their figures, scales and traffic. */
+#include "tests/unit/fixtures/design_screen_fixture.h"
+#include "tests/unit/fixtures/main_path_fixture.h"
+
+#include "lab/app/view/live_panel.h"
+#include "lab/modes/brief/bands.h"
+
+static struct lab *run_link(const char *link)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    set_size(lab, 40, 120);
+    location_go(&lab->model, link);
+    run_design(lab);
+    return lab;
+}
+
+static int64_t find_first_card_top(const struct lab *lab)
+{
+    static struct frame_context frame;
+    struct panel panel;
+    frame_context_init(&frame, &lab->model);
+    replay_make_panel(&panel, &frame);
+    return panel_find_top(&panel, &panel.charts[0]);
+}
+
+static bool has_traffic(const struct lab *lab, const char *from, const char *to)
+{
+    const struct look *snapshot = &lab->model.look;
+    return bands_has_traffic(snapshot, look_part(snapshot, from), look_part(snapshot, to));
+}
+
+static void tests_keep_their_own_previous_figures_and_their_scale(void **state)
+{
+    (void)state;
+    struct lab *lab = run_link("#grow-a-chat&level=2&changes=sockets,threads");
+    const int64_t top = find_first_card_top(lab);
+    assert_true(top >= 500);
+    assert_hides(lab, "Previous run");
+
+    toggle_changes(lab, "aof,autostart");
+    assert_shows(lab, "0 of 3");
+    assert_true(run_design(lab));
+    assert_shows(lab, "Previous run");
+    assert_shows(lab, "0 of 3");
+    assert_int_equal(find_first_card_top(lab), top);
+
+    press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "Redis runs again");
+    assert_shows(lab, "0 running");
+    assert_hides(lab, "0 of 3");
+    assert_int_equal(find_first_card_top(lab), top);
+
+    /* The failed attempt never reached level 1's test. */
+    type(lab, "3");
+    assert_shows(lab, "✓ Level 1");
+    assert_shows(lab, "Level 1: 1,000 users arrive");
+    assert_hides(lab, "Previous run");
+    close_lab(lab);
+}
+
+/* After the power cut, every user is on chat-b, whose four threads cannot keep up. */
+static void dots_follow_the_users_and_the_cause_leads_to_its_level(void **state)
+{
+    (void)state;
+    struct lab *lab = run_link("#grow-a-chat&level=2&changes=bus,sockets,second,aof,autostart");
+    assert_shows(lab, "× chat-b 4 of 4 threads busy");
+    assert_shows(lab, "chat-a 0 users");
+    assert_hides(lab, "no response");
+    assert_true(has_traffic(lab, "users", "lb") && has_traffic(lab, "lb", "chat-b"));
+    assert_true(has_traffic(lab, "chat-b", "redis") && has_traffic(lab, "chat-b", "db"));
+    assert_false(has_traffic(lab, "lb", "chat-a"));
+    assert_false(has_traffic(lab, "chat-a", "redis") || has_traffic(lab, "chat-a", "db"));
+
+    assert_shows(lab, "The change that helps is in level 1.");
+
+    lab->model.screen->seek(&lab->model, 11 * SECOND_NS);
+    assert_shows(lab, "NO POWER");
+    assert_hides(lab, "●");
+
+    enter(lab);
+    assert_shows(lab, "Last run: Power cut on host-1");
+    assert_shows(lab, "Tab  Changes of level 1");
+    close_lab(lab);
+}
+
+static void enter_does_not_repeat_a_design_that_has_just_failed(void **state)
+{
+    (void)state;
+    struct lab *lab = run_link("#grow-a-chat&level=1&changes=");
+    const struct design *design = design_of(&lab->model);
+    assert_shows(lab, "refuses 234 users");
+    press_keys(lab, KEYS_MAIN_BUTTON KEYS_LEVEL_DOWN KEYS_LEVEL_DOWN KEYS_MAIN_BUTTON);
+    assert_int_equal(design->stage, STAGE_CHANGE);
+    assert_int_equal(design->levels.changes, 0);
+    assert_shows(lab, "Choose a change with Space.");
+    assert_shows(lab, "Topic: WebSocket limits");
+
+    /* A change that is taken back is no change. */
+    press_keys(lab, KEYS_LEVEL_TOGGLE KEYS_LEVEL_TOGGLE KEYS_MAIN_BUTTON KEYS_MAIN_BUTTON);
+    assert_shows(lab, "Turn on \"Raise nginx's connection limit\".");
+    press_keys(lab, KEYS_LEVEL_TOGGLE KEYS_MAIN_BUTTON);
+    assert_int_equal(design->stage, STAGE_RUN);
+
+    press_keys(lab, KEYS_MAIN_BUTTON "T");
+    assert_shows(lab, "× chat-a 4 of 4 threads busy");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(tests_keep_their_own_previous_figures_and_their_scale),
+        cmocka_unit_test(dots_follow_the_users_and_the_cause_leads_to_its_level),
+        cmocka_unit_test(enter_does_not_repeat_a_design_that_has_just_failed)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
