@@ -114,9 +114,9 @@ void content_id(const char *path, struct text *id);
 /* --- Lookup by name --------------------------------------------------------------------------- */
 
 /* Returns the path of the category's item that a word names, or NULL. The caller frees it. A
- * lesson is named by 01-plug, plug, 1 or its id, a world by one-redis or one-redis.lab, and an
- * experiment by spof or spof.explore. The user's items take precedence, except for experiments,
- * because links and lessons refer to those by name. */
+ * lesson is named by 01-plug, plug, 1, its id or an alias such as redis-restart, a world by
+ * one-redis or one-redis.lab, and an experiment by spof or spof.explore. The user's items take
+ * precedence, except for experiments, because links and lessons refer to those by name. */
 char *content_paths_find(enum shelf category, const char *word);
 /* Like content_paths_find, but searches lessons, worlds, incidents, briefs and experiments, in
  * this order. */

@@ -130,7 +130,7 @@ static unsigned rank_name_match(const char *word, enum shelf category, const str
            strcmp(path_base_name(item->path), content_paths_new_name(word)) == 0;
 }
 
-char *content_paths_find(enum shelf category, const char *word)
+static char *content_paths_find_item(enum shelf category, const char *word)
 {
     uint32_t count;
     struct content *items = content_paths_list(category, &count);
@@ -148,6 +148,41 @@ char *content_paths_find(enum shelf category, const char *word)
     return path;
 }
 
+/* Links and progress files use the released names of these lessons, which do not say what they
+ * teach. Any item that has an alias as its own name takes precedence. */
+static char *content_paths_find_aliased_lesson(const char *word)
+{
+    static const struct {
+        const char *alias, *folder;
+    } aliases[] = {{"redis-restart", "01-plug"},
+                   {"redis-rdb", "02-save-point"},
+                   {"redis-aof", "03-log"},
+                   {"redis-backup", "04-copy"},
+                   {"redis-failover", "05-referees"},
+                   {"redis-sharding", "06-slots"},
+                   {"tcp-handshake", "07-handshake"},
+                   {"websocket-connections", "09-connections"},
+                   {"websocket-polling", "10-taxi"},
+                   {"chat-scaling", "11-second-server"},
+                   {"prometheus-alerts", "14-alarm"},
+                   {"cache-restart", "15-cache-dies"},
+                   {"connection-pools", "16-ten-connections"},
+                   {"mysql-durability", "17-commit"},
+                   {"concurrency-control", "19-coupons"}};
+    for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++)
+        if (strcmp(word, aliases[i].alias) == 0)
+            return content_paths_find_item(SHELF_LESSONS, aliases[i].folder);
+    return NULL;
+}
+
+char *content_paths_find(enum shelf category, const char *word)
+{
+    char *path = content_paths_find_item(category, word);
+    if (!path && category == SHELF_LESSONS)
+        return content_paths_find_aliased_lesson(word);
+    return path;
+}
+
 char *content_paths_look_up(const char *word, enum shelf *category)
 {
     static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL, SHELF_BRIEFS,
@@ -155,7 +190,7 @@ char *content_paths_look_up(const char *word, enum shelf *category)
     char *found = NULL;
     for (unsigned i = 0; i < SHELVES && !found; i++) {
         *category = order[i];
-        found = content_paths_find(order[i], word);
+        found = content_paths_find_item(order[i], word);
     }
     /* A drill needs its suffix, so that a term such as `aof` still starts a search. */
     const char *suffix = strrchr(word, '.');
@@ -163,6 +198,8 @@ char *content_paths_look_up(const char *word, enum shelf *category)
         *category = SHELF_ON_CALL;
         found = content_paths_find_drill(word);
     }
+    if (!found && (found = content_paths_find_aliased_lesson(word)) != NULL)
+        *category = SHELF_LESSONS;
     return found;
 }
 

@@ -139,10 +139,53 @@ static void a_search_result_opens_the_lesson_where_the_term_is(void **state)
     close_lab(lab);
 }
 
+static void a_descriptive_alias_opens_its_lesson(void **state)
+{
+    (void)state;
+    static const char *const aliases[][2] = {{"redis-restart", "01-plug"},
+                                             {"redis-rdb", "02-save-point"},
+                                             {"redis-aof", "03-log"},
+                                             {"redis-backup", "04-copy"},
+                                             {"redis-failover", "05-referees"},
+                                             {"redis-sharding", "06-slots"},
+                                             {"tcp-handshake", "07-handshake"},
+                                             {"websocket-connections", "09-connections"},
+                                             {"websocket-polling", "10-taxi"},
+                                             {"chat-scaling", "11-second-server"},
+                                             {"prometheus-alerts", "14-alarm"},
+                                             {"cache-restart", "15-cache-dies"},
+                                             {"connection-pools", "16-ten-connections"},
+                                             {"mysql-durability", "17-commit"},
+                                             {"concurrency-control", "19-coupons"}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++) {
+        assert_true(open_word(&lab->model, aliases[i][0]));
+        assert_string_equal(flow_of(&lab->model)->lesson->id, aliases[i][1]);
+        model_home(&lab->model);
+    }
+
+    location_go(&lab->model, "#mysql-durability");
+    assert_string_equal(flow_of(&lab->model)->lesson->id, "17-commit");
+    close_lab(lab);
+    assert_prints(0, "echo quit | o --plain redis-restart", "Redis restarts and data loss");
+}
+
+static void a_world_keeps_a_name_that_is_also_an_alias(void **state)
+{
+    (void)state;
+    assert_prints(0,
+                  "mkdir worlds && echo 'machine my-host' > worlds/redis-aof.lab && "
+                  "echo 'show my-host' | o --plain redis-aof",
+                  "my-host");
+    assert_null(strstr(output, "Redis AOF and fsync"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_listed_name_opens_its_item),
+        cmocka_unit_test(a_descriptive_alias_opens_its_lesson),
+        cmocka_unit_test(a_world_keeps_a_name_that_is_also_an_alias),
         cmocka_unit_test(an_experiment_does_not_shadow_other_names),
         cmocka_unit_test(a_drill_is_listed_and_other_commands_say_how_to_open_it),
         cmocka_unit_test(an_unknown_word_is_searched_for_but_a_path_is_not),
