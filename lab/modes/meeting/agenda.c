@@ -268,8 +268,8 @@ static void start(struct model *model)
         meeting_start(model);
     else
         model_tell(model, "%s",
-                   tr(model->language, "Select a lesson and press a to add it first.",
-                      "먼저 강의를 선택하고 a로 추가하세요."));
+                   tr(model->language, "Select a lesson and press Space to add it first.",
+                      "먼저 강의를 선택하고 Space로 추가하세요."));
 }
 
 static void toggle_tours(struct model *model)
@@ -368,8 +368,8 @@ static void edit_names(struct model *model)
 static const struct action planning_keys[] = {
     {"Enter", IN_HELP, {"start the meeting", "모임 시작"}, .call = start},
     {.also = select_keys},
-    {"a", ON_LINE, {"add", "추가"}, .call = add_selected},
-    {"->", ON_LINE, {"choose a question", "질문 고르기"}, .call = choose_question},
+    {"a", IN_HELP, {"add", "추가"}, .call = add_selected},
+    {"->", IF_ROOM, {"choose a question", "질문 고르기"}, .call = choose_question},
     {"1-4",
      IN_HELP,
      {"change a planned question", "모임에 넣은 질문 바꾸기"},
@@ -379,10 +379,10 @@ static const struct action planning_keys[] = {
      {"last meeting's summary", "지난 모임 요약"},
      .call = show_last_summary,
      .here = agenda_has_summary},
-    {"Delete", ON_LINE, {"remove", "빼기"}, .call = remove_selected},
+    {"Delete", IN_HELP, {"remove", "빼기"}, .call = remove_selected},
     {"Backspace", UNLISTED, {"remove", "빼기"}, .call = remove_selected},
-    {"Space", IN_HELP, {"add or remove", "추가하거나 빼기"}, .call = toggle_selected},
-    {"e", ON_LINE, {"edit names", "이름 편집"}, .call = edit_names},
+    {"Space", ON_LINE, {"add or remove", "추가하거나 빼기"}, .call = toggle_selected},
+    {"e", IN_HELP, {"edit names", "이름 편집"}, .call = edit_names},
     {"/", IN_HELP, {"type a question", "질문 입력"}, .call = open_question_field},
     {"x",
      ON_LINE,

@@ -2,11 +2,13 @@
 #ifndef LAB_MODES_MEETING_AGENDA_H
 #define LAB_MODES_MEETING_AGENDA_H
 
+#include "lab/app/input/choice_list.h"
 #include "lab/modes/meeting/meeting.h"
 
 #define DEFAULT_LESSON_COUNT MEETING_LESSONS
 
 extern const struct screen names_field, question_field, act_picker, chapter_picker, topic_picker;
+extern const struct action picker_keys[];
 
 /* Returns agenda->lesson_count if the lesson is not on the agenda. */
 uint32_t agenda_position(const struct agenda *agenda, const char *id);
@@ -28,10 +30,9 @@ void agenda_plan_chapter(struct model *model, uint32_t chapter);
 bool agenda_has_core_topics(const struct model *model);
 /* Returns whether the last meeting has a summary. */
 bool agenda_has_summary(const struct model *model);
-void scenario_picker_draw(const struct model *model, struct canvas *canvas);
-void chapter_picker_draw(const struct model *model, struct canvas *canvas);
 void topic_picker_select(struct model *model, const struct lesson *topic);
-void topic_picker_draw(const struct model *model, struct canvas *canvas);
+/* Draws the open picker, or returns false if none is open. */
+bool picker_draw(const struct model *model, struct canvas *canvas);
 void agenda_draw(const struct model *model, struct canvas *canvas);
 
 #endif

@@ -153,8 +153,8 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
     if (agenda_is_empty(agenda))
         ui_paragraph(canvas, area, 0, STYLE_MUTED,
                      tr(model->language,
-                        "Select a lesson below and press " UI_YOU("a") " to add it.",
-                        "아래에서 강의를 선택하고 " UI_YOU("a") "로 추가하세요."));
+                        "Select a lesson below and press " UI_YOU("Space") " to add it.",
+                        "아래에서 강의를 선택하고 " UI_YOU("Space") "로 추가하세요."));
 }
 
 static void draw_buttons(const struct model *model, struct canvas *canvas, int row, int column)
@@ -301,18 +301,8 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
                        "   " UI_GOOD("✓") " 지난 모임에서 한 강의 %u개"),
                     played);
     home_header(model, canvas, TAB_STUDY_GROUP);
-    if (model->asking == &act_picker) {
-        scenario_picker_draw(model, canvas);
+    if (picker_draw(model, canvas))
         return;
-    }
-    if (model->asking == &topic_picker) {
-        topic_picker_draw(model, canvas);
-        return;
-    }
-    if (model->asking == &chapter_picker) {
-        chapter_picker_draw(model, canvas);
-        return;
-    }
     int top = draw_card(model, canvas, body) + canvas->large;
     lesson_list_draw(model, canvas, top, body.row + body.rows - canvas->large, &list);
 }

@@ -198,6 +198,8 @@ static const char *call_get_enter_label(const struct model *model)
     const struct oncall *oncall = on_call_of(model)->oncall;
     if (oncall_prompt_state(oncall) > ONCALL_PROMPT_PREDICTION)
         return tr(model->language, "Next", "다음");
+    if (console_has_selected_prediction(model))
+        return tr(model->language, "Submit my guess", "예측 제출");
     if (model->field.used || oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
         return tr(model->language, "Run the command", "명령 실행");
     if (oncall_is_command_incomplete(oncall))

@@ -74,6 +74,8 @@ void choices_draw(const struct choices *choices, struct canvas *canvas, struct r
 void link_record_click(struct model *model, int delta);
 void link_follow(struct model *model);
 void console_submit(struct model *model); /* Handles Enter. It is defined in screen.c. */
+/* Returns whether the console's field holds the digit of a prediction, which Enter submits. */
+bool console_has_selected_prediction(const struct model *model);
 
 /* Returns -1 if the name has not appeared yet. */
 int known_component_index(const struct on_call *call, const char *name);

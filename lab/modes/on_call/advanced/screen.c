@@ -14,6 +14,7 @@
 #include "lab/modes/on_call/rules/play/program_prompt.h"
 #include "lab/modes/on_call/rules/play/shared_results.h"
 #include "lab/tui/term/host.h"
+#include "sim/engine/ascii.h"
 
 /* --- The page --------------------------------------------------------------------------------- */
 
@@ -109,6 +110,17 @@ static void expand_output(struct model *model)
     }
 }
 
+static bool is_asking_prediction(const struct model *model)
+{
+    return oncall_predictable_graphs(on_call_of(model)->oncall) != 0;
+}
+
+bool console_has_selected_prediction(const struct model *model)
+{
+    return is_asking_prediction(model) && model->field.used == 1 &&
+           ascii_is_digit(model->field.text[0]);
+}
+
 void console_submit(struct model *model)
 {
     const struct oncall *oncall = on_call_of(model)->oncall;
@@ -116,7 +128,8 @@ void console_submit(struct model *model)
     snprintf(line, sizeof line, "%s", model->field.text);
     if (line[strspn(line, " ")] || oncall_is_command_incomplete(oncall) ||
         oncall_prompt_state(oncall) != ONCALL_PROMPT_COMMAND) {
-        if (submit_console_line(model, line))
+        const bool is_command = !console_has_selected_prediction(model);
+        if (submit_console_line(model, line) && is_command)
             prompt_history_append(model, line);
     } else if (oncall_stage(oncall) == ONCALL_WORKING && !oncall_busy(oncall)) {
         oncall_show_hint(on_call_of(model)->oncall);
@@ -136,13 +149,17 @@ static void click_call_button(struct model *model, int32_t item)
     model->field = typed;
 }
 
-/* A prediction is entered with a single key. */
+/* As in every list, a digit only selects and Enter confirms. A click does both. */
 static bool press_prediction(struct model *model, const struct key *key)
 {
     const char line[2] = {(char)key->letter, 0};
-    if (model->field.used)
+    if (model->field.used && !console_has_selected_prediction(model))
         return false;
-    submit_console_line(model, line);
+
+    if (key->clicked)
+        submit_console_line(model, line);
+    else
+        field_set(&model->field, line);
     return true;
 }
 
@@ -295,11 +312,6 @@ static enum oncall_prompt_state prompt_kind(const struct model *model)
 static bool has_open_question(const struct model *model)
 {
     return prompt_kind(model) != ONCALL_PROMPT_COMMAND;
-}
-
-static bool is_asking_prediction(const struct model *model)
-{
-    return oncall_predictable_graphs(on_call_of(model)->oncall) != 0;
 }
 
 static bool is_group(const struct model *model)

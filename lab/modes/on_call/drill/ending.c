@@ -4,50 +4,73 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
+#include "lab/app/view/button_row.h"
+#include "lab/app/view/choice_list_draw.h"
 #include "lab/app/view/console.h"
-#include "lab/app/view/page.h"
+#include "lab/app/view/live.h"
+#include "lab/app/view/question_box.h"
 #include "lab/course/path/path.h"
 
 enum { ENDING_LABEL_COLUMNS = 10, ENDING_TEXT_BYTES = 4 * DRILL_TEXT_BYTES };
 
 /* --- The question ----------------------------------------------------------------------------- */
 
-/* Returns the number of rows. */
-static int ending_draw_choice(const struct model *model, struct canvas *canvas, struct rect area,
-                              uint32_t index)
+static void ending_describe_answer(const struct model *model, int index, struct choice_row *row)
+{
+    struct diagnosis_answer answer;
+    diagnosis_get_answer(drill_view_of(model)->drill, (uint32_t)index, &answer);
+    console_style_code(answer.choice);
+    text_add(&TEXT(row->label), answer.choice);
+}
+
+static void ending_select_answer(struct model *model, int index)
+{
+    drill_view_of(model)->answer = (uint32_t)index;
+    drill_view_of(model)->has_selected_answer = true;
+}
+
+static void ending_submit(struct model *model)
+{
+    drill_view_of(model)->has_answered = true;
+    model_show_first(model, &drill_ending_screen);
+}
+
+static bool ending_get_answers(const struct model *model, struct choice_list *list)
 {
     const struct drill_view *view = drill_view_of(model);
-    struct diagnosis_answer answer;
-    diagnosis_get_answer(view->drill, index, &answer);
-    console_style_code(answer.choice);
+    if (!view->drill)
+        return false;
 
-    const int padding = canvas->phone;
-    struct rect text = {area.row + padding, area.column + 5, 0, area.columns - 6};
-    text.rows = ui_paragraph_rows(text.columns, answer.choice);
-    area.rows = text.rows + 2 * padding;
-
-    enum style style = STYLE_TEXT;
-    if (index == view->answer) {
-        ui_selection(canvas, area);
-        style = STYLE_YOU | STYLE_BOLD;
-    }
-    ui_printf(canvas, text.row, area.column + 2, 0, STYLE_YOU | STYLE_BOLD, "%u", index + 1);
-    ui_paragraph(canvas, text, 0, style, answer.choice);
-    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
-                (struct spot){SPOT_ITEM, (int32_t)index});
-    return area.rows;
+    *list =
+        (struct choice_list){.count = (int)diagnosis_count_answers(view->drill),
+                             .selected = CHOICE_NONE,
+                             .describe = ending_describe_answer,
+                             .select = ending_select_answer,
+                             .confirm = ending_submit,
+                             .click_confirms = true,
+                             .heading = tr(model->language, "What was it?", "원인은 무엇이었나요?"),
+                             .confirm_label = tr(model->language, "submit the answer", "답 제출")};
+    if (view->has_selected_answer)
+        list->selected = (int)view->answer;
+    return true;
 }
 
 static void ending_draw_question(const struct model *model, struct canvas *canvas)
 {
-    struct rect area = drill_screen_draw_header(model, canvas);
-    area.row += drill_screen_draw_caption(model, canvas, area) + 1;
-    ui_text(canvas, area.row, area.column, 0, STYLE_STRONG,
-            tr(model->language, "What was it?", "원인은 무엇이었나요?"));
+    struct choice_list list;
+    if (!ending_get_answers(model, &list))
+        return;
 
-    area.row += 2;
-    for (uint32_t i = 0; i < diagnosis_count_answers(drill_view_of(model)->drill); i++)
-        area.row += ending_draw_choice(model, canvas, area, i) + !canvas->phone;
+    struct rect area = drill_screen_draw_header(model, canvas);
+    live_take_rows(&area, drill_screen_draw_caption(model, canvas, area) + 1);
+    button_row_reserve(canvas, &area);
+    choice_list_draw(model, canvas, area, &list);
+
+    struct ui_button button = {"Enter", question_box_get_button_label(false, model->language),
+                               .primary = true};
+    if (list.selected != CHOICE_NONE)
+        button.label = tr(model->language, "Submit the answer", "답 제출");
+    button_row_draw(canvas, &button, 1);
 }
 
 static void ending_open_question(struct model *model, uint64_t unused)
@@ -60,38 +83,8 @@ static void ending_open_question(struct model *model, uint64_t unused)
         model_show_first(model, &drill_question_screen);
 }
 
-static void ending_select(struct model *model, int by)
-{
-    struct drill_view *view = drill_view_of(model);
-    view->answer = step_within(view->answer, by, diagnosis_count_answers(view->drill) - 1);
-}
-
-static void ending_submit(struct model *model)
-{
-    drill_view_of(model)->has_answered = true;
-    model_show_first(model, &drill_ending_screen);
-}
-
-static void ending_choose(struct model *model, int32_t index)
-{
-    struct drill_view *view = drill_view_of(model);
-    if (index < 0 || (uint32_t)index >= diagnosis_count_answers(view->drill))
-        return;
-
-    view->answer = (uint32_t)index;
-    ending_submit(model);
-}
-
-static bool ending_choose_by_digit(struct model *model, const struct key *key)
-{
-    ending_choose(model, (int32_t)key->letter - '1');
-    return true;
-}
-
 static const struct action ending_question_keys[] = {
-    {.also = select_keys},
-    {"1-4", IN_HELP, {"answer", "답 선택"}, .act = ending_choose_by_digit},
-    {"Enter", ON_LINE, {"submit", "제출"}, .call = ending_submit},
+    {.also = choice_list_keys},
     {"Esc", ON_LINE, {"console", "콘솔"}, .call = drill_screen_show_console},
     {0}};
 
@@ -100,8 +93,7 @@ const struct screen drill_question_screen = {.name = "cause-question",
                                              .back = TO_HOME,
                                              .draw = ending_draw_question,
                                              .keys = ending_question_keys,
-                                             .step = ending_select,
-                                             .item_clicked = ending_choose,
+                                             .choices = ending_get_answers,
                                              .open = ending_open_question};
 
 /* --- The last page ---------------------------------------------------------------------------- */
@@ -173,8 +165,9 @@ static void ending_draw_page(const struct model *model, struct canvas *canvas)
 {
     const bool is_padded = canvas->large || canvas->phone;
     struct rect area = drill_screen_draw_header(model, canvas);
-    struct rect buttons = {area.row + area.rows - 1 - is_padded, area.column, 1, area.columns};
-    area.rows = buttons.row - area.row - is_padded;
+    struct rect buttons = button_row_get_area(canvas);
+    buttons.row += is_padded;
+    button_row_reserve(canvas, &area);
 
     int scroll = (int)model->scroll;
     document_draw((struct document){.model = model, .canvas = canvas, .area = area}, &scroll,

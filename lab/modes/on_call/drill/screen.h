@@ -31,7 +31,7 @@ struct drill_view {
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies, or -1 at first. */
     uint32_t answer;   /* The selected answer to an incident's closing question. */
-    bool has_answered;
+    bool has_selected_answer, has_answered;
 };
 
 /* The first opens with a drill's index among home's drills, or with its step of the path. */

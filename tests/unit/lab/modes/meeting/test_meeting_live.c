@@ -60,7 +60,7 @@ static void assert_fix_is_recorded(struct lab *lab, const char *digit)
 {
     const struct explore *explore = explore_get_state(&lab->model);
     char label[EXPLORE_LABEL_BYTES] = "";
-    type(lab, digit);
+    submit_words(lab, digit);
     page_wait(lab, 60 * SECOND_NS);
     assert_fits_everywhere(lab);
     explore_append_row_label(&TEXT(label), explore, explore_get_selected_value(explore),

@@ -107,6 +107,7 @@ static void every_shipped_question_can_be_picked_and_named(void **state)
             press(lab, KEY_CODE_RIGHT);
             assert_fits_everywhere(lab);
             type(lab, (const char[]){(char)('1' + act), 0});
+            press(lab, KEY_CODE_ENTER);
             assert_int_equal(meeting_of(&lab->model)->plan.lesson_count, 1);
             assert_int_equal(agenda_act(&meeting_of(&lab->model)->plan, lesson), act);
         }
@@ -134,7 +135,7 @@ static void the_chosen_question_is_shown_linked_and_stored(void **state)
     set_size(lab, 120, 40);
     plan_lessons(lab, "09-connections");
     assert_hides(lab, "못한 사용자는");
-    type(lab, "12");
+    submit_words(lab, "12");
     assert_shows(lab, "못한 사용자는");
     lab = reload(lab, &location);
     type(lab, "y");

@@ -146,7 +146,7 @@ static void the_responses_are_compared_and_one_is_kept(void **state)
     (void)state;
     int values[EXPERIMENT_VALUES] = {0};
     tiny_open(FIXABLE_SHOP, .compared = "fixes");
-    tiny_press("1 Up");
+    tiny_press("1 Enter Up");
     assert_has(tiny_caption(),
                "\"Do nothing\" runs beside the other responses for 2 s. | Redis is down.");
     skip_to_result();
@@ -176,7 +176,7 @@ static void a_tour_continues_with_its_own_fix(void **state)
     tiny_open(FIXABLE_SHOP FIX_TOUR, .starts_tour = true);
     skip_to_result();
     press_button("Respond");
-    tiny_press("1 Up");
+    tiny_press("1 Enter Up");
     skip_to_result();
     press_button("See the recommended fix");
     assert_caption("It is back.");

@@ -246,7 +246,7 @@ static void a_new_topic_appears_on_home_and_in_meetings(void **state)
     for (uint32_t i = 0; i < meeting_list_topics(&lab->model)->count; i++)
         press(lab, KEY_CODE_DOWN);
     type(lab, " ");
-    assert_shows(lab, "[x] One more");
+    assert_shows(lab, "[✓] One more");
     assert_shows(lab, "Enter  Done");
     assert_int_equal(meeting_list_topics(&lab->model)->count,
                      home_get_loaded_experiments(&lab->model)->count);
@@ -321,6 +321,7 @@ static void a_reload_keeps_the_step_and_the_chosen_fix(void **state)
     assert_reload_keeps_last_step(lab);
 
     type(lab, "1");
+    press(lab, KEY_CODE_ENTER);
     skip_animation(lab);
     assert_reload_keeps_last_step(lab);
     assert_shows(lab, "Show the best fix");

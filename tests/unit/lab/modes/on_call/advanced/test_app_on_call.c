@@ -71,7 +71,10 @@ static void an_incident_can_be_played_by_keys(void **state)
     enter_line(lab, "set lb-1 to=api-2");
     assert_shows(lab, "Done."); /* The question does not hold up the change. */
     assert_shows(lab, "Optional: which graph will recover?");
-    type(lab, "2"); /* One key is enough, without Enter. */
+    type(lab, "12"); /* A digit only selects. */
+    assert_hides(lab, "Prediction:");
+    assert_shows(lab, "Enter  Submit my guess");
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "Prediction: Throughput.");
     assert_hides(lab, "which graph");
     enter_line(lab, "wait");

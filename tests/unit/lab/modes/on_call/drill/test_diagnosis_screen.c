@@ -4,6 +4,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/file_editor/editor.h"
+#include "lab/app/input/choice_list.h"
 #include "lab/modes/on_call/drill/screen.h"
 
 #define MAX_INCIDENT_TAPS 80
@@ -49,7 +50,7 @@ static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
         assert_ptr_equal(lab->model.screen, &drill_question_screen);
         check_incident_sizes(lab);
         diagnosis_get_answer(view->drill, 0, &answer);
-        tap(lab, (struct spot){SPOT_ITEM, 0});
+        tap(lab, choice_list_make_spot(0));
 
         check_incident_sizes(lab);
         assert_int_equal(shows(lab, "정답입니다"), answer.is_right);

@@ -1,0 +1,46 @@
+/* Draws the planner's lists of core topics, chapters and questions, and binds their keys. */
+#include "lab/app/input/keys.h"
+#include "lab/app/view/button_row.h"
+#include "lab/app/view/choice_list_draw.h"
+#include "lab/app/view/live.h"
+#include "lab/course/path/lesson_list.h"
+#include "lab/modes/meeting/agenda.h"
+#include "lab/modes/meeting/guess_rounds.h"
+
+const struct action picker_keys[] = {{.also = choice_list_keys},
+                                     {"Esc", ON_LINE, {"back", "뒤로"}, .call = keys_leave_field},
+                                     {.also = field_global_keys},
+                                     {0}};
+
+/* Returns the name of the lesson or the book that the list is about, or NULL. */
+static const char *picker_get_subject(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    if (model->asking == &act_picker)
+        return home->lessons[meeting_of(model)->cursor]->text[model->language].title;
+    if (model->asking == &chapter_picker)
+        return home->book.title[model->language];
+    return NULL;
+}
+
+bool picker_draw(const struct model *model, struct canvas *canvas)
+{
+    struct choice_list list;
+    if (!choice_list_find(model, &list))
+        return false;
+
+    /* The list's own heading has one row, which is too short for the question on a phone. */
+    struct rect area = home_body(canvas);
+    live_take_rows(&area, ui_paragraph(canvas, area, 0, STYLE_MUTED, picker_get_subject(model)));
+    live_take_rows(&area, ui_paragraph(canvas, area, 0, STYLE_STRONG, list.heading));
+    list.heading = NULL;
+    button_row_reserve(canvas, &area);
+    choice_list_draw(model, canvas, area, &list);
+
+    /* The header of a phone's planner has no button that leads back. */
+    struct ui_button buttons[2] = {{"Enter", list.confirm_label, .primary = true}};
+    if (canvas->phone && !list.toggle)
+        buttons[1] = (struct ui_button){"Esc", .label = tr(model->language, "Back", "뒤로")};
+    button_row_draw(canvas, buttons, 2);
+    return true;
+}
