@@ -14,7 +14,7 @@ static void a_large_terminal_in_english(void **state)
 {
     (void)state;
     struct vt *vt = start("en", 120, 40);
-    vt_click_on(vt, "by chapter");
+    vt_send(vt, "\t");
     vt_wait_for(vt, "Chapters of");
     vt_golden(vt, "home-chapters-120x40.en");
     vt_send(vt, "gp");

@@ -279,11 +279,11 @@ static const struct action file_editor_nano_keys[] = {
 static const struct action file_editor_normal_keys[] = {
     {EDITOR_KEY("i", ON_LINE, "insert", "입력")},
     {EDITOR_KEY("o", ON_LINE, "new line", "새 줄")},
-    {EDITOR_KEY("x", ON_LINE, "delete", "글자 삭제")},
+    {EDITOR_KEY("x", IF_ROOM, "delete", "글자 삭제")},
     {EDITOR_KEY("d", ON_LINE, "delete the line", "줄 삭제"), .shown = "dd"},
     {EDITOR_KEY("u", ON_LINE, "undo", "되돌리기")},
     {EDITOR_KEY("/", ON_LINE, "find", "찾기")},
-    {EDITOR_KEY("n", ON_LINE, "next", "다음")},
+    {EDITOR_KEY("n", IF_ROOM, "next", "다음")},
     {0}};
 static const struct action file_editor_no_keys[] = {{0}};
 

@@ -15,6 +15,7 @@
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/save_warning.h"
 #include "lab/session/shell.h"
+#include "lab/tui/ui/controls.h"
 #include "sim/engine/ascii.h"
 
 bool update_is_too_small(const struct model *model)
@@ -109,6 +110,22 @@ static bool is_letter_key(const struct key *key)
     return key->code == KEY_CODE_TEXT && (key->utf8[0] & 0x80 || ascii_is_letter(key->utf8[0]));
 }
 
+/* The letter does not act for its capital, because on the next screen it may be a fault's key. */
+static void update_suggest_capital(struct model *model, const struct key *key)
+{
+    const struct key capital = {.code = KEY_CODE_TEXT, .letter = key->letter - 'a' + 'A'};
+    struct actions actions;
+    actions_collect_listed(&actions, model, model->scroll_most);
+
+    for (const struct action *row = actions.rows; row < actions.rows + actions.count; row++) {
+        if (!action_takes(row, &capital))
+            continue;
+        model_tell(model, tr(model->language, "For \"%s\", press %s.", "\"%s\" 키는 %s입니다."),
+                   action_words(model, row, model->scroll_most), ui_key_name(row->label));
+        return;
+    }
+}
+
 static void act(struct model *model, const struct key *key)
 {
     if (update_is_too_small(model)) {
@@ -134,6 +151,8 @@ static void act(struct model *model, const struct key *key)
         model_tell(model, "%s",
                    tr(model->language, "Korean input is on. Switch your keyboard to English.",
                       "한글 입력 상태입니다. 한/영 키를 누르세요."));
+    else if (key->code == KEY_CODE_TEXT && key->letter >= 'a' && key->letter <= 'z')
+        update_suggest_capital(model, key);
 }
 
 static void key_meanwhile(struct model *model, const struct key *key)

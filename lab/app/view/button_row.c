@@ -3,12 +3,20 @@
 
 #include "lab/app/view/live.h"
 
-struct rect button_row_get_area(const struct canvas *canvas)
+struct rect button_row_get_area_in(const struct canvas *canvas, struct rect body)
 {
-    struct rect body = page_body(canvas);
+    const int indent = ui_max(0, body.column - page_body(canvas).column);
+    body.column -= indent;
+    body.columns += indent;
+
     if (canvas->large || canvas->phone)
         return live_take_last_rows(&body, TAP_ROWS);
     return live_take_last_rows(&body, 1);
+}
+
+struct rect button_row_get_area(const struct canvas *canvas)
+{
+    return button_row_get_area_in(canvas, page_body(canvas));
 }
 
 void button_row_reserve(const struct canvas *canvas, struct rect *area)

@@ -9,6 +9,9 @@
 
 /* Returns the rows of the buttons with their padding, which are the last rows of page_body(). */
 struct rect button_row_get_area(const struct canvas *canvas);
+/* Does the same for the last rows of `body`. If that is centered, the buttons still start at the
+ * page's margin. */
+struct rect button_row_get_area_in(const struct canvas *canvas, struct rect body);
 /* Shortens an area so that it ends above the buttons. */
 void button_row_reserve(const struct canvas *canvas, struct rect *area);
 /* Leaves out each button that has no label or no room. It sets `padded` itself. */

@@ -9,8 +9,8 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/view/page.h"
 
-/* Below this width, the sandbox's key line omits Tab, because the fault bar shows it. */
-#define CHROME_NARROW_COLUMNS 100
+/* The key line shows at most this many keys besides `?`, and the help lists the rest. */
+#define CHROME_LINE_KEYS 5
 
 /* Draws the message, the prompt and the key line. */
 void chrome_foot(const struct model *model, struct canvas *canvas);
@@ -28,7 +28,7 @@ void chrome_wide_answer(const struct model *model, struct canvas *canvas);
 /* Collects the keys that are currently available. If several actions use the same key, only the
  * first is kept. */
 void chrome_keys(struct actions *actions, const struct model *model, uint32_t max_scroll);
-/* Returns the key's display name, such as "↑↓", "←" or "Del". */
+/* Returns the key's display name, such as "↑↓", "Del" or "Shift-T". */
 const char *chrome_key_name(const struct action *action);
 /* Draws "KEY label" as a button without a fill, and returns the column after it. */
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,

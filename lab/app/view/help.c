@@ -103,12 +103,10 @@ static void fill_key_group(struct group *group, const struct model *model, enum 
     for (const struct action *key = keys.rows; key < keys.rows + keys.count; key++) {
         if (key->group != group_id || strcmp(key->label, "?") == 0)
             continue;
-        const char *name = chrome_key_name(key);
-        bool is_uppercase = name[0] >= 'A' && name[0] <= 'Z' && !name[1];
         struct help_entry *entry = &group->entries[group->count++];
         *entry = (struct help_entry){.description = action_words(model, key, max_scroll),
                                      .key = key->label};
-        text_printf(&TEXT(entry->name), UI_YOU("%s%s"), is_uppercase ? "Shift-" : "", name);
+        text_printf(&TEXT(entry->name), UI_YOU("%s"), chrome_key_name(key));
     }
 }
 
@@ -136,7 +134,8 @@ static int draw_group(struct canvas *canvas, int row, int column, int columns,
 }
 
 /* Draws the help groups, adding each to the shortest column. Returns the number of rows. */
-static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t max_scroll)
+static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t max_scroll,
+                           unsigned legends)
 {
     enum language language = model->language;
     bool has_list = model->screen->shows & SHOWS_LESSONS;
@@ -147,9 +146,12 @@ static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint
         int shortest = 0;
         if (group_id < KEY_GROUPS)
             fill_key_group(&group, model, (enum key_group)group_id, max_scroll);
+        else if (has_list)
+            fill_glossary_group(&group, tr(language, "Symbols", "기호"), list_symbols, language);
+        else if (legends & LEGEND_PICTURE)
+            fill_glossary_group(&group, tr(language, "Symbols", "기호"), picture_symbols, language);
         else
-            fill_glossary_group(&group, tr(language, "Symbols", "기호"),
-                                has_list ? list_symbols : picture_symbols, language);
+            break;
         for (int i = 1; i < count; i++)
             shortest = ends[i] < ends[shortest] ? i : shortest;
         if (group.count)
@@ -157,7 +159,7 @@ static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint
                                             columns, &group);
     }
     int row = ui_max(ends[0], ui_max(ends[1], ends[2]));
-    if (model->session) {
+    if (legends & LEGEND_STATUS_BAR) {
         fill_status_group(&group, language);
         row = 1 + draw_group(sheet, row, 0, sheet->columns, &group);
     }
@@ -193,6 +195,8 @@ static struct rect open_overlay(const struct model *model, struct canvas *canvas
                         .columns = columns + frame_columns(canvas)};
     area.row = (canvas->rows - area.rows) / 2;
     area.column = (canvas->columns - area.columns) / 2;
+    /* Beside the box, only the ends of the covered lines would remain. */
+    canvas_fill(canvas, area.row - 1, 0, area.rows + 2, canvas->columns, STYLE_BASE);
     struct rect inside = ui_overlay(canvas, area, &(struct ui_frame){.title = title});
     canvas_scrolls(canvas, rows, visible);
     const struct {
@@ -230,7 +234,8 @@ void chrome_help(const struct model *model, struct canvas *canvas, uint32_t max_
     int columns = ui_min(max_inner_columns(canvas), MAX_HELP_COLUMNS);
     if (!ui_part_begin(&sheet, canvas, (struct rect){0, 0, MAX_HELP_ROWS, columns}))
         return;
-    int rows = ui_min(draw_help_sheet(model, &sheet, max_scroll), MAX_HELP_ROWS);
+    int rows = ui_min(draw_help_sheet(model, &sheet, max_scroll, canvas->legends), MAX_HELP_ROWS);
+    canvas_clear(canvas);
     struct rect inside =
         open_overlay(model, canvas, rows, columns, tr(model->language, "Keys", "단축키"));
     struct canvas window = sheet;

@@ -4,9 +4,6 @@
 
 #include <string.h>
 
-/* The counts include the help key. */
-enum { MAX_KEYS = 9, MAX_KEYS_WIDE = 13, WIDE_COLUMNS = 200 };
-
 void chrome_keys(struct actions *actions, const struct model *model, uint32_t max_scroll)
 {
     unsigned unique_count = 0;
@@ -24,13 +21,9 @@ void chrome_keys(struct actions *actions, const struct model *model, uint32_t ma
 
 const char *chrome_key_name(const struct action *action)
 {
-    static const char *const names[][2] = {{"Up", "↑"},       {"Down", "↓"},
-                                           {"<-", "←"},       {"->", "→"},
-                                           {"Delete", "Del"}, {"Shift Tab", "Shift-Tab"}};
-    for (size_t i = 0; !action->shown && i < sizeof names / sizeof *names; i++)
-        if (strcmp(action->label, names[i][0]) == 0)
-            return names[i][1];
-    return action->shown ? action->shown : action->label;
+    if (action->shown)
+        return action->shown;
+    return ui_key_name(action->label);
 }
 
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,
@@ -62,16 +55,31 @@ struct key_line {
     int gap, free_columns, free_keys;
 };
 
-/* `label` may be NULL, which matches every key. */
-static void add_keys(struct key_line *line, enum listing listing, const char *label)
+/* In this order, keys get a place on the line. Within a rank, the table's order decides. */
+enum key_rank { RANK_HELP, RANK_GENERAL, RANK_PAUSE, RANK_MAIN, RANK_OPTIONAL, RANK_NEVER };
+
+static enum key_rank key_line_rank(const struct action *key)
 {
-    for (unsigned i = 0; i < line->keys.count; i++) {
-        const struct action *key = &line->keys.rows[i];
-        if (line->shown[i] || key->line != listing || (label && strcmp(key->label, label) != 0) ||
-            !line->free_keys || line->widths[i] > line->free_columns)
+    if (strcmp(key->label, "?") == 0)
+        return RANK_HELP;
+    if (key->line == IF_ROOM)
+        return RANK_OPTIONAL;
+    if (key->line != ON_LINE)
+        return RANK_NEVER;
+    if (key->group == KEYS_GENERAL || strcmp(key->label, "Esc") == 0)
+        return RANK_GENERAL;
+    if (strcmp(key->label, "Space") == 0)
+        return RANK_PAUSE;
+    return RANK_MAIN;
+}
+
+static void key_line_add_rank(struct key_line *line, enum key_rank rank)
+{
+    for (unsigned i = 0; i < line->keys.count && line->free_keys > 0; i++) {
+        if (key_line_rank(&line->keys.rows[i]) != rank || line->widths[i] > line->free_columns)
             continue;
         line->shown[i] = true;
-        line->free_keys--;
+        line->free_keys -= rank != RANK_HELP;
         line->free_columns -= line->widths[i] + line->gap;
     }
 }
@@ -87,56 +95,21 @@ static int button_end(const struct canvas *canvas, int column)
     return end > column ? end + 3 : column;
 }
 
-/* The sandbox has more main keys than fit, so the keys that a user can guess have the lowest
- * priority. */
-static void add_sandbox_keys(struct key_line *line, const struct model *model, int columns)
-{
-    static const char *const guessable[] = {"Esc", "Tab", "u", "i"};
-    enum { GUESSABLE = sizeof guessable / sizeof *guessable };
-    bool narrow = columns < CHROME_NARROW_COLUMNS;
-    if (!narrow || model->guide)
-        add_keys(line, ON_LINE, "Esc");
-    if (!narrow)
-        add_keys(line, ON_LINE, "Tab");
-    for (unsigned i = 0; i < line->keys.count; i++) {
-        unsigned k = 0;
-        while (k < GUESSABLE && strcmp(line->keys.rows[i].label, guessable[k]) != 0)
-            k++;
-        if (k == GUESSABLE)
-            add_keys(line, ON_LINE, line->keys.rows[i].label);
-    }
-    add_keys(line, ON_LINE, "Esc");
-    add_keys(line, ON_LINE, "u");
-    add_keys(line, ON_LINE, "i");
-}
-
 static void draw_keys(const struct model *model, struct canvas *canvas, struct rect body)
 {
     int column = button_end(canvas, body.column), clear_from = column > body.column ? column : 0;
-    bool is_sandbox =
-        model_place(model) == screen_named(model, "world") && model->overlay == OVERLAY_NONE;
-    bool wide = canvas->columns >= WIDE_COLUMNS;
-    struct key_line line = {.gap = canvas->large && (wide || !is_sandbox) ? 3 : 2,
+    struct key_line line = {.gap = 2 + canvas->large,
                             .free_columns = body.column + body.columns - column,
-                            .free_keys = wide || is_sandbox ? MAX_KEYS_WIDE : MAX_KEYS};
+                            .free_keys = CHROME_LINE_KEYS};
     chrome_keys(&line.keys, model, canvas->scroll_most);
     for (unsigned i = 0; i < line.keys.count; i++) {
-        struct action *key = &line.keys.rows[i];
+        const struct action *key = &line.keys.rows[i];
         line.widths[i] = ui_width(chrome_key_name(key)) + 1 +
                          ui_width(action_words(model, key, canvas->scroll_most));
-        key->line = strcmp(key->label, "?") == 0 ? ON_LINE : key->line;
     }
-    /* The help and pause keys are always shown, and so is Esc outside the sandbox. */
-    add_keys(&line, ON_LINE, "?");
-    if (!is_sandbox)
-        add_keys(&line, ON_LINE, "Esc");
-    add_keys(&line, ON_LINE, "Space");
-    if (is_sandbox)
-        add_sandbox_keys(&line, model, canvas->columns);
-    else
-        add_keys(&line, ON_LINE, NULL);
-    if (wide || !is_sandbox)
-        add_keys(&line, IF_ROOM, NULL);
+    for (enum key_rank rank = RANK_HELP; rank < RANK_NEVER; rank++)
+        key_line_add_rank(&line, rank);
+
     int row = canvas->rows - 1;
     canvas_fill(canvas, row, clear_from, 1, canvas->columns - clear_from, STYLE_BASE);
     for (unsigned i = 0; i < line.keys.count; i++) {

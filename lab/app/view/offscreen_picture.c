@@ -10,6 +10,7 @@ static void side_draw(struct frame_context *frame, unsigned side, struct canvas 
 {
     if (canvas->parts)
         canvas->parts->group = side;
+    canvas->legends |= LEGEND_PICTURE;
     frame->picture->draw(frame, side, canvas);
 }
 

@@ -273,6 +273,7 @@ void status_bar_draw(struct canvas *screen, struct rect area, const struct statu
     struct status_bar visible_bar = *bar;
     int rows = !bar->one_row + (int)bar->case_count, end = area.row + area.rows;
     bool wide = area.columns >= MIN_BAND_COLUMNS;
+    screen->legends |= LEGEND_STATUS_BAR;
     if (area.rows < rows) {
         visible_bar.cases[0] = bar->cases[bar->main_case];
         visible_bar.case_count = 1;

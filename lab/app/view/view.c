@@ -8,13 +8,22 @@
 #include "lab/app/view/chrome.h"
 #include "lab/app/view/file_editor.h"
 
+/* Returns how far the window must grow to have this size. A row is as high as two columns. */
+static int view_measure_shortfall(const struct model *model, int columns, int rows)
+{
+    return ui_max(0, columns - model->columns) + 2 * ui_max(0, rows - model->rows);
+}
+
+/* Of the two layouts, the notice names the one that is nearer to the window's size. */
 static void view_too_small(const struct model *model, struct canvas *canvas)
 {
     char words[300];
-    bool narrow = model->screen->shows & SHOWS_PHONE && model->columns < COLUMNS_NEEDED;
+    const bool narrow = (model->screen->shows & SHOWS_PHONE) &&
+                        view_measure_shortfall(model, PHONE_COLUMNS, PHONE_ROWS) <
+                            view_measure_shortfall(model, COLUMNS_NEEDED, ROWS_NEEDED);
     snprintf(words, sizeof words,
              tr(model->language,
-                "The window is %dx%d, but this screen needs %dx%d. Enlarge it to continue.",
+                "The window is %dx%d, but this screen needs at least %dx%d. Enlarge it.",
                 "창 크기가 %dx%d입니다. 이 화면은 %dx%d 이상이 필요하니 창을 키우세요."),
              model->columns, model->rows, narrow ? PHONE_COLUMNS : COLUMNS_NEEDED,
              narrow ? PHONE_ROWS : ROWS_NEEDED);

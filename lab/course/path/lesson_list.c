@@ -28,7 +28,7 @@ static bool tab_switches_view(const struct model *model)
 }
 
 const struct action lesson_list_keys[] = {{"Tab",
-                                           ON_LINE,
+                                           IF_ROOM,
                                            {"list by topic or chapter", "주제별, 책 목차로 보기"},
                                            .call = home_switch_view,
                                            .here = tab_switches_view,

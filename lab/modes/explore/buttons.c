@@ -175,13 +175,14 @@ bool explore_has_component_menu(const struct explore *explore, uint32_t componen
     return list_component_actions(explore, component, (int[EXPLORE_BUTTONS]){0}) > 0;
 }
 
-static const char *get_undo_label(const struct explore *explore, enum language language)
+/* Before a story's choice, nothing has been done that could be undone, so its button leads back. */
+static struct ui_button make_return_button(const struct explore *explore, enum language language)
 {
     if (!story_is_guessing(explore) && !story_awaits_response(explore))
-        return tr(language, "Choose again", "다시 선택");
-    if (story_controls_run(explore))
-        return tr(language, "Back", "뒤로");
-    return tr(language, "Cancel", "취소");
+        return (struct ui_button){"u", .label = tr(language, "Choose again", "다시 선택")};
+    if (story_controls_run(explore) && story_can_step_back(explore))
+        return (struct ui_button){"[", .label = tr(language, "Previous step", "이전 단계")};
+    return (struct ui_button){"u", .label = tr(language, "Undo", "되돌리기")};
 }
 
 int explore_list_all_buttons(const struct model *model, uint32_t component,
@@ -195,8 +196,7 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
                                   .label = fixes_get_button_label(explore, model->language)};
     const bool has_fix = fix.label && !component && next.kind != EXPLORE_FIX_STEP;
     if (story_lists_responses(explore) || story_is_guessing(explore)) {
-        buttons[0] =
-            (struct ui_button){.key = "u", .label = get_undo_label(explore, model->language)};
+        buttons[0] = make_return_button(explore, model->language);
         return explore_can_undo(model);
     }
     if (has_fix)
@@ -240,7 +240,7 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
         count = 0;
     explore_append_main_button_label(&TEXT(label), explore_get_state(model), model->language);
     int free_columns =
-        ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
+        page_body(&screen).columns -
         ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
     int more_columns = BUTTON_GAP + ui_button_width(&screen, &more);
     int limit = total;
@@ -276,8 +276,8 @@ static void tell_plan_is_full(struct model *model)
 {
     model_tell(model,
                tr(model->language,
-                  "A run holds at most %d faults and repairs. Press R to start over.",
-                  "장애와 복구는 한 실행에 %d개까지입니다. R을 눌러 처음부터 시작하세요."),
+                  "A run holds at most %d faults and repairs. Press Shift-R to start over.",
+                  "장애와 복구는 한 실행에 %d개까지입니다. Shift-R을 눌러 처음부터 시작하세요."),
                EXPERIMENT_FAULTS);
 }
 

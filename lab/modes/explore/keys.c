@@ -369,7 +369,8 @@ bool explore_has_next_step(const struct model *model)
 
 static bool can_skip_to_question(const struct model *model)
 {
-    return explore_has_next_step(model) && !explore_get_state(model)->host->is_after_questions;
+    const struct explore_host *host = explore_get_state(model)->host;
+    return explore_has_next_step(model) && !host->is_after_questions && !host->is_side_trip;
 }
 
 static enum listing skip_key_listing(const struct model *model)
@@ -444,11 +445,20 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
 
 static const struct action no_keys[] = {{0}};
 
-static const struct action live_picture_keys[] = {
-    {.also = choice_list_keys},
+static bool lacks_story_choices(const struct model *model)
+{
+    return !story_get_choices(model, &(struct choice_list){0});
+}
+
+static const struct action setting_row_keys[] = {
     EXPLORE_KEY_MAIN_BUTTON(explore_press_main_button),
     EXPLORE_KEYS_SELECT_ROW("compare", "비교", .shown = "↑↓", .useful = has_multiple_setting_values,
                             .says = get_row_key_label),
+    {0}};
+
+static const struct action live_picture_keys[] = {
+    {.also = choice_list_keys},
+    {.also = setting_row_keys, .here = lacks_story_choices},
     {"->",
      ON_LINE,
      {"setting", "설정"},

@@ -145,7 +145,7 @@ static const struct action selection_keys[] = {
     {"PgUp", UNLISTED, .step = step_request, .by = -1},
     {"<-", ON_LINE, {"connection", "커넥션"}, .step = step_connection, .by = -1, .shown = "←→"},
     {"->", UNLISTED, .step = step_connection, .by = 1},
-    {"PgDn", ON_LINE, {"request", "요청"}, .step = step_request, .by = 1, .shown = "PgUp PgDn"},
+    {"PgDn", IF_ROOM, {"request", "요청"}, .step = step_request, .by = 1, .shown = "PgUp PgDn"},
 
     {0}};
 

@@ -342,7 +342,7 @@ static const struct action tab_and_clock_keys[] = {
     {.also = collision_keys, .here = on_collision},
     {.also = connect_keys, .here = on_connect},
     {"Down",
-     ON_LINE,
+     IF_ROOM,
      {"select", "선택"},
      .step = step,
      .by = 1,

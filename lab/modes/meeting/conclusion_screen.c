@@ -3,6 +3,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/model/origin.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/modes/explore/story/story.h"
@@ -251,28 +252,19 @@ static void draw_text_answer(const struct model *model, struct canvas *canvas)
 {
     const struct words *label =
         has_next_question(model) ? &next_question_label : &write_takeaways_label;
-    const struct ui_button button = {"Enter", label->in[model->language], .primary = true,
-                                     .padded = canvas->large};
+    struct ui_button buttons[2] = {{"Enter", label->in[model->language], .primary = true}};
     char opening[OPENING_BYTES] = "";
     meeting_append_opening(&TEXT(opening), model, true);
 
     struct rect body = lesson_header(model, canvas);
     body.row++;
-    body.rows -= 2 + TAP_ROWS;
-    const int rows = ui_min(body.rows, ui_paragraph(canvas, body, 0, STYLE_TEXT, opening));
+    button_row_reserve(canvas, &body);
+    ui_paragraph(canvas, body, 0, STYLE_TEXT, opening);
 
-    struct ui_button drill = {0};
     if (answer_has_drill(model))
-        drill = (struct ui_button){"d", tr(model->language, "Do the drill", "실습하기"),
-                                   .padded = canvas->large};
-    if (canvas->phone) {
-        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, drill);
-        return;
-    }
-
-    const int end = ui_button(canvas, body.row + rows + 2, body.column, &button);
-    if (drill.key)
-        ui_button(canvas, body.row + rows + 2, end + 2, &drill);
+        buttons[1] =
+            (struct ui_button){"d", .label = tr(model->language, "Do the drill", "실습하기")};
+    button_row_draw(canvas, buttons, 2);
 }
 
 static void describe_answer_screen(const struct model *model, struct text *to)
@@ -303,7 +295,7 @@ static const struct action answer_exit_keys[] = {{"[",
                                                   .here = answer_follows_run,
                                                   .says = get_back_key_label},
                                                  {"Esc",
-                                                  IN_HELP,
+                                                  ON_LINE,
                                                   {"leave", "나가기"},
                                                   .call = leave_meeting_at_conclusion,
                                                   .group = KEYS_GENERAL},

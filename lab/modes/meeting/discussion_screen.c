@@ -7,6 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
 #include "lab/modes/meeting/summary/retro.h"
@@ -91,13 +92,13 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
     area.rows = 1;
     ui_fill_panel(canvas, area, STYLE_SURFACE, true);
     text_field_draw(canvas, area, &model->field);
-    ui_button(canvas, area.row + 3, area.column,
-              &(struct ui_button){.key = "Enter",
-                                  .label = has_next_discussion(model)
-                                               ? tr(language, "Next question", "다음 질문")
-                                               : tr(language, "Continue", "계속"),
-                                  .primary = true,
-                                  .padded = canvas->large || canvas->phone});
+    button_row_draw(canvas,
+                    &(struct ui_button){.key = "Enter",
+                                        .label = has_next_discussion(model)
+                                                     ? tr(language, "Next question", "다음 질문")
+                                                     : tr(language, "Continue", "계속"),
+                                        .primary = true},
+                    1);
 }
 
 static const struct action discussion_keys[] = {

@@ -128,7 +128,7 @@ const struct action field_global_keys[] = {
 
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"submit", "제출"}, .call = rounds_enter},
-    {.also = paste_keys},
+    {.also = paste_keys, .line = IF_ROOM},
     {.also = guess_entry_keys, .line = IF_ROOM},
     {"Tab", ON_LINE, {"next person", "다음 사람"}, .step = rounds_focus, .by = 1},
     {"Shift Tab", IN_HELP, {"previous person", "이전 사람"}, .step = rounds_focus, .by = -1},

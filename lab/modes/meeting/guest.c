@@ -11,6 +11,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
 #include "lab/modes/meeting/answers.h"
@@ -264,7 +265,7 @@ static int add_text(struct canvas *canvas, struct rect area, int row, enum style
            ui_paragraph(canvas, (struct rect){row, area.column, 12, area.columns}, 0, style, text);
 }
 
-/* Draws the buttons that have a label side by side. On a phone they share the whole width. */
+/* Draws a row of a phone. The buttons that have a label share its width. */
 static void draw_buttons(struct canvas *canvas, struct rect area, struct ui_button left,
                          struct ui_button right)
 {
@@ -273,10 +274,9 @@ static void draw_buttons(struct canvas *canvas, struct rect area, struct ui_butt
     for (int i = 0; i < 2; i++) {
         if (!buttons[i].label)
             continue;
-        buttons[i].padded = canvas->large || canvas->phone;
-        buttons[i].columns = canvas->phone ? (end - area.column) / count-- : 0;
-        area.column =
-            ui_button(canvas, area.row, area.column, &buttons[i]) + (canvas->phone ? 1 : 2);
+        buttons[i].padded = true;
+        buttons[i].columns = (end - area.column) / count--;
+        area.column = ui_button(canvas, area.row, area.column, &buttons[i]) + 1;
     }
 }
 
@@ -297,13 +297,7 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
     struct rect field = {row + 1, area.column, 1, ui_min(area.columns, 38)};
     ui_fill_panel(canvas, field, STYLE_SURFACE, true);
     text_field_draw(canvas, field, &model->field);
-    draw_buttons(
-        canvas, (struct rect){row + 4, area.column, 1, area.columns},
-        (struct ui_button){.key = "Enter",
-                           .label = tr(model->language, "See the first question", "첫 질문 보기"),
-                           .primary = true},
-        (struct ui_button){0});
-    row += 7;
+    row += 4;
     ui_heading(canvas, row++, area.column, area.columns,
                tr(model->language, "Today's questions", "오늘의 질문"), NULL);
     for (uint32_t i = 0; i < guest->count; i++) {
@@ -312,6 +306,10 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
                  meeting_get_subject(model, guest->lessons[i])->text[model->language].title);
         row = add_text(canvas, area, row, STYLE_TEXT, line);
     }
+
+    const struct ui_button button = {
+        "Enter", tr(model->language, "See the first question", "첫 질문 보기"), .primary = true};
+    button_row_draw(canvas, &button, 1);
 }
 
 static void draw_line_buttons(const struct model *model, struct canvas *canvas, struct rect area)
@@ -331,25 +329,31 @@ static void draw_line_buttons(const struct model *model, struct canvas *canvas, 
         first.label = tr(language, "Guess", "예측하기");
         copy = second = none;
     }
-    next = has_next(model) ? next : none;
+    if (!has_next(model))
+        next = none;
+
+    /* The button that Enter presses comes first. */
+    struct ui_button main = next, other = copy;
+    if (should_copy) {
+        main = copy;
+        other = next;
+    }
     if (!canvas->phone) {
-        draw_buttons(canvas, area, has_line(model) ? copy : first, second);
-        area.column += ui_button_width(canvas, has_line(model) ? &copy : &first) + 2 +
-                       (has_line(model) ? ui_button_width(canvas, &second) + 2 : 0);
-        draw_buttons(canvas, area, next, none);
+        const struct ui_button buttons[] = {main, other, has_line(model) ? second : first};
+        button_row_draw(canvas, buttons, 3);
         return;
     }
+
     /* The buttons are at the bottom, where a thumb reaches them. */
-    bool is_first =
-        !guest_of(model)->current && flow_of(model)->question == flow_first_question(model);
-    first.label =
-        has_line(model) ? tr(language, "Edit first guess", "1차 예측 고치기") : first.label;
-    area.row = canvas->rows - 2;
-    draw_buttons(canvas, area, is_first ? none : back, next);
-    area.row -= is_first && !next.label ? 0 : 3;
+    if (!guest_of(model)->current && flow_of(model)->question == flow_first_question(model))
+        back = none;
+    if (has_line(model))
+        first.label = tr(language, "Edit first guess", "1차 예측 고치기");
+    button_row_draw(canvas, &main, 1);
+    area.row = canvas->rows - 2 - TAP_ROWS * (main.label != NULL);
     draw_buttons(canvas, area, first, second);
-    area.row -= 3;
-    draw_buttons(canvas, area, copy, none);
+    area.row -= TAP_ROWS;
+    draw_buttons(canvas, area, back, other);
 }
 
 /* The line has no border, so that it can be selected with the mouse. */
@@ -367,9 +371,8 @@ static void draw_line(const struct model *model, struct canvas *canvas, struct r
             : tr(language, UI_STRONG("You have not guessed yet."),
                  UI_STRONG("아직 예측하지 않았습니다."));
     int row = 1 + add_text(canvas, area, area.row, STYLE_TEXT, caption);
-    struct rect button_area = {2 + add_text(canvas, area, row, STYLE_YOU, guest->line), area.column,
-                               1, area.columns};
-    draw_line_buttons(model, canvas, button_area);
+    add_text(canvas, area, row, STYLE_YOU, guest->line);
+    draw_line_buttons(model, canvas, area);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)

@@ -218,8 +218,7 @@ static bool get_watched_fixes(const struct model *model, struct choice_list *lis
 {
     if (!lists_story_fixes(model) || !story_get_choices(model, list))
         return false;
-    if (list->confirm)
-        list->confirm = press_watch_button;
+    list->confirm = press_watch_button;
     return true;
 }
 

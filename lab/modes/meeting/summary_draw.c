@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/modes/meeting/summary/retro.h"
 #include "lab/modes/meeting/pending_conclusions.h"
@@ -371,20 +372,15 @@ static int draw_page(const struct model *model, struct canvas *canvas, int top)
     return row - top;
 }
 
-static void draw_buttons(const struct model *model, struct canvas *canvas, int row, int column)
+static void draw_summary_buttons(const struct model *model, struct canvas *canvas)
 {
-    bool padded = canvas->large || canvas->phone, stored = meeting_of(model)->number != 0;
-    column = ui_button(
-        canvas, row, column,
-        &(struct ui_button){.key = "Enter",
-                            .label = tr(model->language, "Save as Markdown", "Markdown으로 저장"),
-                            .primary = true,
-                            .disabled = !stored,
-                            .padded = padded});
-    const char *copy = canvas->phone ? tr(model->language, "Copy", "복사")
-                                     : tr(model->language, "Copy for the chat", "채팅용으로 복사");
-    ui_button(canvas, row, column + 2,
-              &(struct ui_button){.key = "y", .label = copy, .padded = padded});
+    struct ui_button buttons[] = {
+        {"Enter", tr(model->language, "Save as Markdown", "Markdown으로 저장"), .primary = true,
+         .disabled = meeting_of(model)->number == 0},
+        {"y", .label = tr(model->language, "Copy for the chat", "채팅용으로 복사")}};
+    if (canvas->phone)
+        buttons[1].label = tr(model->language, "Copy", "복사");
+    button_row_draw(canvas, buttons, 2);
 }
 
 void summary_draw(const struct model *model, struct canvas *canvas)
@@ -402,9 +398,9 @@ void summary_draw(const struct model *model, struct canvas *canvas)
         canvas, &(struct page_header){.title = tr(model->language, "Study group", "스터디 모임"),
                                       .note = tr(model->language, "summary", "요약"),
                                       .right = right});
-    int button_row = area.row + area.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
-    draw_buttons(model, canvas, button_row, area.column);
-    area.rows = button_row - 1 - (canvas->large || canvas->phone) - area.row;
+    draw_summary_buttons(model, canvas);
+    button_row_reserve(canvas, &area);
+    area.rows--;
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     struct canvas subcanvas;
     if (!ui_part_begin(&subcanvas, canvas, area))

@@ -7,6 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
 #include "lab/modes/lesson/steps/screen.h"
@@ -125,23 +126,21 @@ static void draw_person(const struct model *model, struct canvas *canvas, struct
                 spot_row((int)person - (int)flow->person));
 }
 
-static void draw_buttons(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_takeaway_buttons(const struct model *model, struct canvas *canvas)
 {
-    struct ui_button button = {.key = "Enter", .primary = true, .padded = canvas->large};
+    struct ui_button button = {.key = "Enter", .primary = true};
     if (model->asking == &takeaway_field)
         button.label = next_missing(model, flow_of(model)->person + 1) < flow_of(model)->people
                            ? tr(model->language, "Next person", "다음 사람")
                            : tr(model->language, "Done", "입력 완료");
     else
         button.label = tr(model->language, "See the summary", "요약 보기");
-    int column = ui_button(canvas, area.row, area.column, &button) + 2;
-    button = chat_make_paste_button(model, canvas);
-    if (model->asking == &takeaway_field &&
-        column + ui_button_width(canvas, &button) <= area.column + area.columns)
-        ui_button(canvas, area.row, column, &button);
+
+    const struct ui_button buttons[] = {button, chat_make_paste_button(model, canvas)};
+    button_row_draw(canvas, buttons, 1 + (model->asking == &takeaway_field));
 }
 
-/* The card is at the bottom of the area. Returns its first row. */
+/* The card is directly above the buttons. Returns its first row. */
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
     int participant_count = (int)flow_of(model)->people, large = canvas->large;
@@ -155,7 +154,8 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     text_add(&text, tr(model->language, "Send one sentence each to the chat, then paste them here.",
                        "한 문장씩 채팅창에 보낸 뒤 여기에 붙여 넣으세요."));
     int prompt_rows = ui_paragraph_rows(area.columns - (large ? 8 : 4), prompt);
-    int height = 2 + prompt_rows + gap + participant_count * pitch + 1 + 2 * large;
+    int height = 2 + prompt_rows + gap + participant_count * pitch;
+    button_row_reserve(canvas, &area);
     struct rect inner = ui_frame(
         canvas, (struct rect){area.row + area.rows - height, area.column, height, area.columns},
         large ? 3 : 1,
@@ -168,7 +168,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     for (int i = 0; i < participant_count; i++, row += pitch)
         draw_person(model, canvas, (struct rect){row, inner.column, rows, inner.columns},
                     (uint32_t)i);
-    draw_buttons(model, canvas, (struct rect){row, inner.column, 1, inner.columns});
+    draw_takeaway_buttons(model, canvas);
     return inner.row - 1;
 }
 
@@ -244,7 +244,7 @@ static void draw(const struct model *model, struct canvas *canvas)
 
 static const struct action field_keys[] = {
     {"Enter", IN_HELP, {"next person", "다음 사람"}, .call = accept},
-    {.also = paste_keys},
+    {.also = paste_keys, .line = IN_HELP},
     {"Tab", ON_LINE, {"next person", "다음 사람"}, .step = move, .by = 1},
     {"Shift Tab", IN_HELP, {"previous person", "이전 사람"}, .step = move, .by = -1},
     {"Down", UNLISTED, {"next person", "다음 사람"}, .step = move, .by = 1},

@@ -42,8 +42,8 @@ static void close_what_if_screen(struct model *model)
 static void open_topic_what_if(struct model *model)
 {
     static const struct words back = {{"Back to the meeting", "모임으로 돌아가기"}};
-    static const struct explore_host host = {&back, close_what_if_screen,
-                                             .open_sandbox = meeting_open_sandbox};
+    static const struct explore_host host = {
+        &back, close_what_if_screen, .open_sandbox = meeting_open_sandbox, .is_side_trip = true};
     struct explore *explore = explore_get_state(model);
     meeting_of(model)->what_if_from = model->screen;
     if (model->screen == &conclusion_screen || model->screen == &text_answer_screen)
@@ -100,13 +100,15 @@ static void draw_what_if_screen(const struct model *model, struct canvas *canvas
     explore_draw(model, canvas, lesson_header(model, canvas));
 }
 
+static bool is_topic_what_if(const struct model *model)
+{
+    return explore_is_shown(model) && explore_get_state(model)->host->is_side_trip;
+}
+
 static const struct action what_if_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
-    {"Esc",
-     ON_LINE,
-     {"back to the meeting", "모임으로 돌아가기"},
-     .call = close_what_if_screen,
-     .group = KEYS_GENERAL},
+    {"]", UNLISTED, .call = close_what_if_screen, .here = is_topic_what_if},
+    {"Esc", ON_LINE, {"back", "뒤로"}, .call = close_what_if_screen, .group = KEYS_GENERAL},
     {0}};
 
 const struct screen what_if_screen = {.name = "what-if",

@@ -61,11 +61,11 @@ static void ask_to_save(struct model *model)
 const struct action building_keys[] = {
     {"a", ON_LINE, {"add", "추가"}, .call = menu_open_add},
     {"e", ON_LINE, {"edit", "편집"}, .call = menu_open_settings, .here = has_part},
-    {"c", ON_LINE, {"traffic", "트래픽"}, .call = menu_open_traffic, .here = menu_has_traffic},
-    {"Delete", IF_ROOM, {"remove", "삭제"}, .call = remove_part, .here = has_part},
+    {"c", IN_HELP, {"traffic", "트래픽"}, .call = menu_open_traffic, .here = menu_has_traffic},
+    {"Delete", IN_HELP, {"remove", "삭제"}, .call = remove_part, .here = has_part},
     {"Backspace", UNLISTED, .call = remove_part, .here = has_part},
-    {"u", ON_LINE, {"undo", "되돌리기"}, .call = building_undo, .useful = has_part},
-    {"w", IF_ROOM, {"save", "저장"}, .call = ask_to_save, .here = has_part},
+    {"u", IN_HELP, {"undo", "되돌리기"}, .call = building_undo, .useful = has_part},
+    {"w", IN_HELP, {"save", "저장"}, .call = ask_to_save, .here = has_part},
     {0}};
 
 /* --- Typed commands --------------------------------------------------------------------------- */

@@ -149,7 +149,8 @@ static void draw_variant_panel(struct frame_context *frame, unsigned side, struc
     panel.story_chart = story_chart;
     panel.clock = ""; /* The header has the clock of both variants. */
 
-    const char *hint = tr(panel.language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
+    const char *hint =
+        tr(panel.language, UI_YOU("Shift-C") " next chart", UI_YOU("Shift-C") " 다음 차트");
     panel.charts[0] = panel.charts[panel_get_main_chart(&panel)];
     panel.chart_count = 1;
     area.rows -= area.rows > VARIANT_CHART_ROWS; /* A blank row separates the card from the list. */

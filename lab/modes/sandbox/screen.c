@@ -48,30 +48,20 @@ static void open_event_log(struct model *model)
     screen_enter(model, "events", 0);
 }
 
-/* The key line has room for one word per key, whereas help has room for the whole label. */
-static const char *shorten_label(const struct model *model, const char *en, const char *ko)
-{
-    return model->columns < 160 && model->overlay == OVERLAY_NONE ? tr(model->language, en, ko)
-                                                                  : NULL;
-}
-
 static const char *compare_key_label(const struct model *model, uint32_t max_scroll)
 {
     (void)max_scroll;
-    return twins_exist(model) ? tr(model->language, "end the comparison", "비교 끝내기")
-                              : shorten_label(model, "compare", "비교");
+    if (twins_exist(model))
+        return tr(model->language, "end the comparison", "비교 끝내기");
+    return NULL;
 }
 
-static const char *share_key_label(const struct model *model, uint32_t max_scroll)
+/* During a comparison, this key takes the place of `m`, because only it ends the comparison. */
+static enum listing compare_key_listing(const struct model *model)
 {
-    (void)max_scroll;
-    return shorten_label(model, "share", "공유");
-}
-
-static const char *inspect_key_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    return shorten_label(model, "inspect", "상세");
+    if (twins_exist(model))
+        return ON_LINE;
+    return IN_HELP;
 }
 
 /* Other screens handle `m` and `F`. These entries only list those keys on the key line, and pass
@@ -94,31 +84,21 @@ static bool has_findings(const struct model *model)
     return project && project->entry_keys->here(model);
 }
 
-static const char *limit_key_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    return shorten_label(model, "limit", "한계");
-}
-
 static const struct action analysis_keys[] = {
-    {"i", ON_LINE, {"inspect", "상세 보기"}, .call = keys_open_selected, .says = inspect_key_label},
+    {"i", IF_ROOM, {"inspect", "상세 보기"}, .call = keys_open_selected},
     {"Enter", UNLISTED, .call = keys_open_selected},
-    {"m",
-     ON_LINE,
-     {"find the limit", "한계 찾기"},
-     .act = pass_key_on,
-     .useful = has_load,
-     .says = limit_key_label},
+    {"m", ON_LINE, {"find the limit", "한계 찾기"}, .act = pass_key_on, .useful = has_load},
     {"b",
      ON_LINE,
      {"compare A/B", "A/B 비교"},
      .call = twins_toggle,
      .second = '&',
-     .says = compare_key_label},
+     .says = compare_key_label,
+     .listed = compare_key_listing},
     {.also = twins_keys},
     PANEL_KEY_CHART(.here = shows_one_card_per_run),
     {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
-    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_key_label},
+    {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = linked_run_copy},
     {0}};
 
 static const struct action keys[] = {
@@ -134,7 +114,7 @@ static const struct action keys[] = {
     {.also = sandbox_picture_keys, .group = KEYS_ANALYZE},
     {.also = panel_keys, .here = has_suggestions},
     {.also = fault_keys},
-    {.also = tab_keys, .group = KEYS_BUILD},
+    {.also = tab_keys, .line = IN_HELP, .group = KEYS_BUILD},
     {.also = building_keys, .group = KEYS_BUILD},
     {.also = select_keys, .line = IN_HELP, .group = KEYS_BUILD, .here = has_components},
     {.also = analysis_keys, .group = KEYS_ANALYZE, .here = has_components},

@@ -135,13 +135,11 @@ static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *can
     const int end = area.column + area.columns, row = area.row + area.rows / 2;
     const bool has_suggestion = suggestion_draw(stage->model, canvas, &area, shows_jobs);
 
-    /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
-    if (canvas->columns < CHROME_NARROW_COLUMNS) {
-        const int next = ui_text(canvas, row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab");
-        canvas_spot(canvas, row, area.column, 1, next - area.column, spot_key("Tab"));
-        area.column = next + 1;
-        area.columns = end - area.column;
-    }
+    /* The key line has no room for Tab, so the key stands beside the name that it changes. */
+    const int next = ui_text(canvas, row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab");
+    canvas_spot(canvas, row, area.column, 1, next - area.column, spot_key("Tab"));
+    area.column = next + 1;
+    area.columns = end - area.column;
     live_draw_fault_buttons(stage, canvas, area, !has_suggestion, SANDBOX_BUTTONS - has_suggestion);
 }
 

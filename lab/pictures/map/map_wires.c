@@ -154,6 +154,7 @@ static void draw_group_wires(struct map *map, struct canvas *canvas, const struc
 
 void map_wires_draw(struct map *map, struct canvas *canvas)
 {
+    canvas->legends |= LEGEND_PICTURE;
     if (map->folds & FOLD_STACKED)
         for (int i = 0; i < map->count; i++)
             draw_stacked_wire(map, canvas, map->order[i]);

@@ -205,4 +205,4 @@ const struct action sandbox_picture_keys[] = {{"d",
                                               {0}};
 
 const struct action sandbox_spof_keys[] = {
-    {"!", ON_LINE, {"SPOFs", "SPOF"}, .call = toggle_spof_marks, .here = can_mark_spofs}, {0}};
+    {"!", IF_ROOM, {"SPOFs", "SPOF"}, .call = toggle_spof_marks, .here = can_mark_spofs}, {0}};

@@ -64,6 +64,7 @@ void canvas_clear(struct canvas *canvas)
     canvas->cursor_column = -1;
     canvas->scroll_most = 0;
     canvas->url_bytes = 0;
+    canvas->legends = 0;
 }
 
 void canvas_scrolls(struct canvas *canvas, int lines, int seen)
@@ -219,6 +220,7 @@ void canvas_paste(struct canvas *canvas, int row, int column, const struct canva
                 canvas_link(canvas, row + i, column + k, 1, url);
         }
 
+    canvas->legends |= part->legends;
     if (part->cursor_row < 0)
         return;
     canvas->cursor_row = row + part->cursor_row;

@@ -75,6 +75,9 @@ struct cell {
 #define CANVAS_LARGE_ROWS    40
 #define CANVAS_PHONE_COLUMNS 80 /* A narrower screen gets the phone layout. */
 
+/* The help explains these, but only on a screen that has drawn them. */
+enum { LEGEND_PICTURE = 1 << 0, LEGEND_STATUS_BAR = 1 << 1 };
+
 struct ui_parts;
 struct canvas {
     int rows, columns;
@@ -87,7 +90,8 @@ struct canvas {
     uint32_t scroll_most;          /* how far what was drawn can be scrolled */
     char *urls; /* The URLs of its links, each ending with a NUL. The canvas owns them. */
     size_t url_bytes;
-    struct ui_parts *parts;        /* Records the parts of a picture (ui/parts.h); usually NULL. */
+    unsigned legends;       /* The LEGEND_* flags of what was drawn. Pasting passes them on. */
+    struct ui_parts *parts; /* Records the parts of a picture (ui/parts.h); usually NULL. */
     int origin_row, origin_column; /* Where this canvas lies on the one that has that record. */
 };
 

@@ -89,14 +89,28 @@ static void draw_brackets(struct canvas *canvas, struct rect area)
     canvas_write(canvas, area.row, area.column + area.columns - 1, 0, STYLE_MUTED, "]");
 }
 
-static const char *key_text(const struct ui_button *button)
+const char *ui_key_name(const char *label)
 {
-    return button->key && strcmp(button->key, "->") == 0 ? "→" : button->key;
+    static const char capitals[][sizeof "Shift-A"] = {
+        "Shift-A", "Shift-B", "Shift-C", "Shift-D", "Shift-E", "Shift-F", "Shift-G",
+        "Shift-H", "Shift-I", "Shift-J", "Shift-K", "Shift-L", "Shift-M", "Shift-N",
+        "Shift-O", "Shift-P", "Shift-Q", "Shift-R", "Shift-S", "Shift-T", "Shift-U",
+        "Shift-V", "Shift-W", "Shift-X", "Shift-Y", "Shift-Z"};
+    static const char *const names[][2] = {{"Up", "↑"},       {"Down", "↓"},
+                                           {"<-", "←"},       {"->", "→"},
+                                           {"Delete", "Del"}, {"Shift Tab", "Shift-Tab"}};
+    if (label[0] >= 'A' && label[0] <= 'Z' && !label[1])
+        return capitals[label[0] - 'A'];
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(label, names[i][0]) == 0)
+            return names[i][1];
+    return label;
 }
 
 static int key_width(const struct canvas *canvas, const struct ui_button *button)
 {
-    return button->key && !canvas->phone ? ui_width(key_text(button)) + 2 : 0;
+    return button->key && !canvas->phone ? ui_width(ui_key_name(button->key)) + 2 : 0;
 }
 
 int ui_button_width(const struct canvas *canvas, const struct ui_button *button)
@@ -120,7 +134,7 @@ int ui_button(struct canvas *canvas, int row, int column, const struct ui_button
             draw_brackets(canvas, area);
     }
     if (key)
-        ui_text(canvas, row, start, end, key_style, key_text(button));
+        ui_text(canvas, row, start, end, key_style, ui_key_name(button->key));
     ui_text_ellipsis(canvas, row, start + key, end - 1, label_style, button->label);
     if (button->key && !button->disabled)
         canvas_spot(canvas, row - button->padded, column, 1 + 2 * button->padded, area.columns,

@@ -26,6 +26,9 @@ void ui_rule(struct canvas *canvas, int row, int column, int columns);
 /* Fills the area.  If `padded`, half a row is added in the rows above and below it. */
 void ui_fill_panel(struct canvas *canvas, struct rect area, enum style background, bool padded);
 
+/* Returns a key's label as the key is typed: "Shift-T" for "T", and "→" for "->". */
+const char *ui_key_name(const char *label);
+
 struct ui_button {
     const char *key;   /* As in the table of actions; a click presses it.  A phone hides it. */
     const char *label; /* A verb. */

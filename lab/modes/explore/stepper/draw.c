@@ -1,5 +1,6 @@
 /* Lays out the stepper: the caption, the requests, their buttons, the table and the other buttons.
  */
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/code.h"
 #include "lab/app/view/page.h"
 #include "lab/modes/explore/layout.h"
@@ -194,5 +195,5 @@ void stepper_draw(const struct model *model, struct canvas *canvas, struct rect 
     if (rows[STEPPER_TABS])
         explore_draw_tabs(model, canvas, areas[STEPPER_TABS]);
     if (!model->asking)
-        draw_bottom_buttons(model, canvas, areas[STEPPER_BUTTON_ROW]);
+        draw_bottom_buttons(model, canvas, button_row_get_area_in(canvas, body));
 }

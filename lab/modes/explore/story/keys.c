@@ -100,10 +100,11 @@ bool story_get_choices(const struct model *model, struct choice_list *list)
     *list = (struct choice_list){.count = count_numbered_rows(explore) + !is_open,
                                  .selected = get_selected_number(explore) - is_open,
                                  .select = select_response_row,
+                                 .confirm = explore_press_main_button,
                                  .has_baseline = !is_open,
-                                 .select_label = tr(model->language, "compare", "비교")};
+                                 .select_label = tr(model->language, "compare", "비교"),
+                                 .confirm_label = tr(model->language, "continue", "계속")};
     if (is_open) {
-        list->confirm = explore_press_main_button;
         list->click_confirms = true;
         list->select_label = tr(model->language, "select a fix", "대응책 선택");
         list->confirm_label = tr(model->language, "try the selected fix", "선택한 대응책 실행");
@@ -216,7 +217,7 @@ void story_open_due_choice(struct model *model)
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-static bool can_step_back(const struct explore *explore)
+bool story_can_step_back(const struct explore *explore)
 {
     return explore->leads_to_path &&
            (explore->position.stop > 0 || explore->position.story_stage != STORY_AT_STOP);
@@ -238,7 +239,7 @@ bool story_run_plain_line(struct model *model, const char *line)
 {
     const struct explore *explore = explore_get_state(model);
     const int count = count_numbered_rows(explore);
-    if (strcmp(line, "[") == 0 && can_step_back(explore)) {
+    if (strcmp(line, "[") == 0 && story_can_step_back(explore)) {
         step_back_in_tour(model);
         return true;
     }
@@ -260,7 +261,7 @@ bool story_run_plain_line(struct model *model, const char *line)
 
 static bool has_previous_story_step(const struct model *model)
 {
-    return can_step_back(explore_get_state(model));
+    return story_can_step_back(explore_get_state(model));
 }
 
 const struct action story_keys[] = {{"[",

@@ -83,6 +83,8 @@ void story_take_step(struct model *model, int step);
 void story_open_due_choice(struct model *model);
 /* Is the `choices` of every screen that shows Explore: the guess, or the responses. */
 bool story_get_choices(const struct model *model, struct choice_list *list);
+/* Returns whether `[` leads to an earlier step of the story. */
+bool story_can_step_back(const struct explore *explore);
 /* Carries out a line of --plain that is a number or `[`, and else returns false. */
 bool story_run_plain_line(struct model *model, const char *line);
 extern const struct action story_keys[];

@@ -1,5 +1,6 @@
 /* Lays out the trade-off screen: the question, the answer, the conditions, the table and the
  * buttons. What does not fit scrolls, so that an author's long text is never cut. */
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
@@ -231,7 +232,9 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
                                         .opening = opening,
                                         .typed_text =
                                             tradeoffs_is_editing(model) ? model->field.text : NULL};
-    struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};
+    struct rect buttons = button_row_get_area_in(canvas, body);
+    buttons.row += buttons.rows / 2;
+    buttons.rows = 1;
     tradeoffs_make_report(&drawing.report, explore, model->language);
     append_table_warning(&TEXT(styled), &drawing.report, model->language);
     /* The warning stays outside the part that scrolls. */
@@ -241,11 +244,9 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     int rows = draw_into_part(&drawing, canvas, body.columns);
     if (!rows)
         return;
-    /* A small terminal gives up the blank rows around the buttons, and then those in the text. */
-    if (rows > body.rows && !canvas->large && !canvas->phone) {
-        buttons.row++;
-        body.rows += 1 + (rows > body.rows + 1);
-    }
+    /* A small terminal gives up the blank row above the buttons, and then those in the text. */
+    if (rows > body.rows && !canvas->large && !canvas->phone)
+        body.rows++;
     while (rows > body.rows && !drawing.is_compact) {
         canvas_release(&content);
         drawing.is_compact = drawing.is_dense;

@@ -430,7 +430,7 @@ const struct action tradeoffs_keys[] = {
      {"next page", "다음 페이지"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step},
-    EXPLORE_KEY_COPY_TABLE(ON_LINE, "copy the table", .here = NULL),
+    EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy the table", .here = NULL),
     EXPLORE_KEY_COPY_LINK(IF_ROOM, .here = NULL),
     EXPLORE_KEY_MENU(explore_is_phone_sized),
     {0}};

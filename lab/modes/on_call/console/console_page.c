@@ -1,6 +1,7 @@
 /* Lays out the screen of drills and incidents, and draws its caption, steps and buttons. */
 #include "lab/modes/on_call/console/console_page.h"
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/file_editor.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
 
@@ -204,13 +205,11 @@ void console_page_draw(const struct console_page *page, const struct model *mode
                        struct canvas *canvas)
 {
     struct rect area = page_center_body(page_header(canvas, &page->header));
-    const int large = canvas->large, button_rows = large || canvas->phone ? TAP_ROWS : 1;
+    const int large = canvas->large, button_rows = button_row_get_area(canvas).rows;
     const int message_rows = ui_paragraph_rows(area.columns - 3, model->message);
     /* A message, such as a list of completions, replaces the buttons unless a finger needs them. */
     if (canvas->phone || !message_rows)
-        console_page_draw_buttons(page, model, canvas,
-                                  (struct rect){area.row + area.rows - button_rows, area.column,
-                                                button_rows, area.columns});
+        console_page_draw_buttons(page, model, canvas, button_row_get_area(canvas));
     area.rows -= canvas->phone ? button_rows + message_rows : ui_max(button_rows, message_rows);
 
     const int caption_rows = console_page_draw_caption(&page->caption, canvas, area);

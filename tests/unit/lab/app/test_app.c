@@ -94,6 +94,10 @@ static void a_small_terminal_says_what_it_needs_and_goes_on(void **state)
     assert_true(canvas_resize(&lab->canvas, 20, 72));
     update_size(&lab->model, 20, 72);
     assert_shows(lab, "72x20");
+    assert_shows(lab, "80x23");
+    update_size(&lab->model, 24, 79);
+    assert_shows(lab, "80x23");
+    update_size(&lab->model, 26, 45);
     assert_shows(lab, "40x28");
     type(lab, "s");
     assert_null(lab->model.session);
@@ -154,7 +158,8 @@ static void help_lists_every_key_of_the_screen(void **state)
     struct actions actions;
     chrome_keys(&actions, &lab->model, 0);
     for (unsigned i = 0; i < actions.count; i++)
-        assert_shows(lab, action_words(&lab->model, &actions.rows[i], 0));
+        if (actions.rows[i].call != keys_help)
+            assert_shows(lab, action_words(&lab->model, &actions.rows[i], 0));
     type(lab, "x");
     assert_int_equal(lab->model.overlay, OVERLAY_NONE);
     close_lab(lab);

@@ -23,6 +23,7 @@ static void assert_key_had_effect(struct tour *tour, struct lab *lab, const stru
                                   const struct action *action)
 {
     char problem[200];
+    tour_run_topic(lab, 0);
     view_render(&lab->model, &lab->canvas);
     if (strncmp(action->label, "1-", 2) == 0 && canvases_equal(before, &lab->canvas)) {
         type(lab, "1"); /* The second row was selected already. */

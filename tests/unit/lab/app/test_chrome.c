@@ -76,33 +76,33 @@ static void run_line(struct lab *lab, const char *line)
     press(lab, KEY_CODE_ENTER);
 }
 
-static void the_key_bar_has_eight_keys_and_ends_with_help(void **state)
+static void the_key_bar_has_five_keys_and_ends_with_help(void **state)
 {
     (void)state;
     struct lab *lab = open_page(120, 40);
-    assert_non_null(strstr(page_row(lab, -1), "←→ back, forward   a alpha   b beta   c gamma   d "
-                                              "delta   e epsilon   f zeta   Esc home "));
+    assert_non_null(
+        strstr(page_row(lab, -1), "←→ back, forward   a alpha   b beta   c gamma   Esc home "));
     assert_int_equal(page_find(lab, "? help").column, 111);
     page_click_on(lab, "gamma");
     assert_int_equal(pressed, 'c');
     page_resize(lab, 200, 60);
-    assert_shows(lab, "R restart");
+    assert_hides(lab, "delta");
     page_resize(lab, 40, 33);
     assert_string_equal(page_row(lab, -1), "");
     close_lab(lab);
 }
 
-static void help_groups_the_keys_that_work_over_the_dimmed_screen(void **state)
+static void help_groups_the_keys_that_work_and_blanks_the_screen(void **state)
 {
     (void)state;
     struct lab *lab = open_page(120, 40);
     type(lab, "?");
     assert_int_equal(page_find(lab, "Shift-R").column, page_find(lab, "Time ─").column);
     assert_shows(lab, "zeta");
-    assert_shows(lab, "The busiest resource over the last second");
+    assert_hides(lab, "Status bar");
+    assert_hides(lab, "Symbols");
     assert_hides(lab, "absent");
-    assert_string_equal(page_row(lab, 0), "title");
-    assert_int_equal(lab->canvas.cells[0].style, STYLE_GRID);
+    assert_hides(lab, "title");
     page_click(lab, page_find(lab, "This screen").row + 6, page_find(lab, "This screen").column);
     assert_int_equal(pressed, 'f');
     assert_int_equal(lab->model.overlay, OVERLAY_NONE);
@@ -115,6 +115,7 @@ static void help_scrolls_to_its_end_on_small_screens(void **state)
 {
     (void)state;
     struct lab *lab = open_page(80, 23);
+    screen_enter(&lab->model, "events", 0); /* It has a status bar. */
     for (int i = 0; i < 4; i++) {
         page_resize(lab, i / 2 ? 40 : 80, i / 2 ? 33 : 23);
         type(lab, "?");
@@ -250,8 +251,8 @@ static void the_prompt_at_home_switches_the_theme(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_key_bar_has_eight_keys_and_ends_with_help),
-        cmocka_unit_test(help_groups_the_keys_that_work_over_the_dimmed_screen),
+        cmocka_unit_test(the_key_bar_has_five_keys_and_ends_with_help),
+        cmocka_unit_test(help_groups_the_keys_that_work_and_blanks_the_screen),
         cmocka_unit_test(help_scrolls_to_its_end_on_small_screens),
         cmocka_unit_test(an_error_appears_above_the_prompt_and_the_keys),
         cmocka_unit_test(long_output_opens_a_scrolling_overlay),

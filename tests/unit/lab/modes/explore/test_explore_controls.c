@@ -218,7 +218,7 @@ static void a_fault_can_precede_the_first_frame(void **state)
 static void a_full_run_says_so_until_the_clock_is_moved_back(void **state)
 {
     (void)state;
-    const char *full = "A run holds at most 24 faults and repairs. Press R to start over.";
+    const char *full = "A run holds at most 24 faults and repairs. Press Shift-R to start over.";
     tiny_open(SOLO_SHOP WITH_SLOW_DISK WITH_LOAD, FAULTS_23 " @2s");
     for (const char *key = "xdr"; *key; key++) {
         tiny_press((char[]){*key, 0});
@@ -384,11 +384,11 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     assert_string_equal(list_buttons(), "F Fix it now, r Start cache, M More");
     assert_string_equal(list_menu(), "F Fix it now, r Start cache, n Cut, R Start over");
     tiny_press("F");
-    assert_string_equal(list_buttons(), "u Cancel");
+    assert_string_equal(list_buttons(), "u Undo");
     assert_tabs("");
-    assert_string_equal(list_keys(), "Enter Down(choose a fix) 1 R Y y s u");
+    assert_string_equal(list_keys(), "Enter Down(select a fix) 1 R Y y s u");
     page_resize(tiny.lab, 40, 33);
-    assert_string_equal(list_menu(), "u Cancel, y Copy a link, Y Copy the table");
+    assert_string_equal(list_menu(), "u Undo, y Copy a link, Y Copy the table");
     tiny_press("Down Enter Enter");
     assert_plan("x@2s start@3s");
     assert_has(list_menu(), "u Choose again, Space Play, y");

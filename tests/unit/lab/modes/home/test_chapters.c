@@ -89,7 +89,7 @@ static void a_click_opens_a_lesson_and_the_next_lesson_follows_the_chapter(void 
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    page_click_on(lab, "by chapter");
+    press(lab, KEY_CODE_TAB);
     page_click_on(lab, "No lesson yet");
     assert_null(lab->model.guide);
     page_click_on(lab, title_of(lab, 9)); /* It is below the empty chapter. */

@@ -389,7 +389,7 @@ static void the_first_screen_is_short_and_has_no_identifiers(void **state)
     }
 }
 
-static void compare_and_share_are_on_the_key_line(void **state)
+static void the_limit_is_on_the_key_line_and_the_other_tools_are_in_the_help(void **state)
 {
     (void)state;
     struct lab *lab = open_script(ORDERS);
@@ -397,10 +397,14 @@ static void compare_and_share_are_on_the_key_line(void **state)
         for (enum language language = 0; language < LANGUAGES; language++) {
             model_set_language(&lab->model, language);
             page_resize(lab, columns, 40);
-            assert_non_null(strstr(page_row(lab, -1), tr(language, "m limit", "m 한계")));
-            assert_non_null(strstr(page_row(lab, -1), tr(language, "b compare", "b 비교")));
-            assert_non_null(strstr(page_row(lab, -1), tr(language, "y share", "y 공유")));
+            assert_non_null(
+                strstr(page_row(lab, -1), tr(language, "m find the limit", "m 한계 찾기")));
             assert_shows(lab, "Tab ");
+
+            type(lab, "?");
+            assert_shows(lab, tr(language, "compare A/B", "A/B 비교"));
+            assert_shows(lab, tr(language, "copy a link", "링크 복사"));
+            press(lab, KEY_CODE_ESCAPE);
         }
     close_lab(lab);
 }
@@ -422,7 +426,7 @@ int main(void)
         cmocka_unit_test(a_metric_that_repeats_the_status_bar_appears_only_on_request),
         cmocka_unit_test(every_built_in_watch_has_a_label),
         cmocka_unit_test(the_first_screen_is_short_and_has_no_identifiers),
-        cmocka_unit_test(compare_and_share_are_on_the_key_line),
+        cmocka_unit_test(the_limit_is_on_the_key_line_and_the_other_tools_are_in_the_help),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -139,7 +139,7 @@ static void a_challenge_has_only_the_requests(void **state)
     (void)state;
     race_open(RACE_VERSIONS RACE_TOUR, .starts_tour = true);
     tiny_send_keys("Enter");
-    assert_string_equal(outline(stepper_draw, 14), "C..sAnU.R.h...");
+    assert_string_equal(outline(stepper_draw, 14), "C..sAnU.R....h");
     assert_int_equal(tiny_find_column("h  Hint"), 2);
     page_click_on(tiny.lab, "Run B's next line");
     page_click_on(tiny.lab, "Run A's next line");

@@ -162,7 +162,7 @@ static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
     (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     answer_fill();
-    assert_string_equal(outline_body(22), "WU...U1.OLt.NRA.S.W.E.");
+    assert_string_equal(outline_body(22), "WU...U1.OLt.NRA.S.W..E");
     assert_string_equal(outline_body(21), "WU...U1.OLt.NRA.S.W.E");
     assert_string_equal(outline_body(20), "WU...U1.OLt.NRA.S.WE");
     assert_string_equal(outline_body(19), "WU...U1.OLt.NRAS.WE");
@@ -184,11 +184,11 @@ static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
     (void)state;
     answer_open(ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
-    assert_string_equal(outline_body(24), "W.U..O.Lt..N.R.A.S.W.E..");
-    assert_string_equal(outline_body(20), "W.U..O.Lt.NRAS.W.E..");
-    assert_string_equal(outline_body(18), "WU..OLt.NRAS.W.E..");
+    assert_string_equal(outline_body(23), "W.U..O.Lt..N.R.A.S.W.E.");
+    assert_string_equal(outline_body(19), "W.U..O.Lt.NRAS.W.E.");
+    assert_string_equal(outline_body(17), "WU..OLt.NRAS.W.E.");
     tiny_send_keys("Down");
-    assert_string_equal(outline_body(16), "..OLt.NRAS.W.E..");
+    assert_string_equal(outline_body(15), "..OLt.NRAS.W.E.");
 }
 
 static void departures_appear_only_in_the_notes(void **state)
