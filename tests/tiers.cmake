@@ -64,12 +64,12 @@ label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers q
             doubled_blanks nothing_cut "(explore|map|level)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
             live_servers redis_pictures progress_lab search search_own symptoms links long_work large_files user_mistakes world_comments
             topic_stories live_layout screen_chrome
-            questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
+            level_variations questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
 
 # These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
 label_tests(costly NAMED "^experiment_.*" answers_page answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
-label_tests(costly NAMED released "released_(lessons?|pictures|map_questions|scripts)" earlier_scripts command_line content_paths shell
+label_tests(costly NAMED link_notices released "released_(lessons?|pictures|map_questions|scripts)" earlier_scripts command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home

@@ -31,6 +31,8 @@ void changes_append_price(struct text *to, const struct model *model, uint32_t r
         return;
     }
 
+    if (design->levels.shared_rows >> row & 1)
+        text_add(to, tr(model->language, "shared ", "공용 "));
     text_add_char(to, price > 0 ? '+' : '-');
     brief_money_add(to, design->brief, (uint64_t)(price > 0 ? price : -price), model->language);
 }

@@ -214,12 +214,11 @@ static int verify_design_file(const struct brief *brief, const char *file,
                                              : STATUS_FAILED,
                              language);
     if (result.done && result.ignored_line)
-        fprintf(
-            stderr,
-            tr(language,
-               "%s:%u: faults in the design were ignored, because the trials inject their own\n",
-               "%s:%u: 장애는 과제의 테스트가 주입하므로 설계에 적힌 장애는 무시했습니다\n"),
-            PRINTABLE(file), result.ignored_line);
+        fprintf(stderr,
+                tr(language,
+                   "%s:%u: faults in the design were ignored, because the tests inject their own\n",
+                   "%s:%u: 장애는 과제의 테스트가 주입하므로 설계에 적힌 장애는 무시했습니다\n"),
+                PRINTABLE(file), result.ignored_line);
     return status;
 }
 

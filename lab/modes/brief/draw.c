@@ -8,37 +8,11 @@
 
 #define DESIGN_MAX_BUTTONS 6
 
-/* The budget's dollars follow the table of prices, and only its won decide the verdict. */
-struct money design_convert_budget(uint64_t budget, bool is_in_won)
-{
-    const struct prices *prices = prices_get();
-    if (!is_in_won)
-        return (struct money){.cents = budget};
-    if (!prices->count || !prices->rows[prices->count - 1].monthly.won)
-        return (struct money){.won = budget};
-
-    const struct money rate = prices->rows[prices->count - 1].monthly;
-    const uint64_t dollars = (budget * rate.cents / rate.won + 50) / 100;
-    return (struct money){budget, 100 * dollars};
-}
-
-void design_append_money(struct text *to, struct money money, bool is_in_won,
-                         enum language language)
-{
-    money_add_dollars(to, money.cents);
-    if (!is_in_won)
-        return;
-
-    text_add(to, " (");
-    money_add_won(to, money.won, language);
-    text_add_char(to, ')');
-}
-
 static const char *design_format_money(struct frame_context *frame, struct money money,
                                        bool has_won)
 {
     char text[96] = "";
-    design_append_money(&TEXT(text), money, has_won, frame->model->language);
+    brief_price_add(&TEXT(text), has_won, money, frame->model->language);
     return frame_context_print(frame, "%s", text);
 }
 
@@ -74,7 +48,7 @@ static const char *design_describe_cost(struct frame_context *frame, bool is_sho
     const char *format = tr(language, "%s of %s a month", "월 %s / 예산 %s");
     return frame_context_print(
         frame, is_short ? "%s/%s" : format, figure,
-        design_format_money(frame, design_convert_budget(budget, is_in_won), is_in_won));
+        design_format_money(frame, brief_convert_budget(design->brief, budget), is_in_won));
 }
 
 static struct rect design_draw_header(struct frame_context *frame, struct canvas *canvas)

@@ -118,7 +118,13 @@ static void ending_write_summary(FILE *file, const struct model *model)
         fputs("### ", file);
         markdown_write(file, levels_get(brief, level)->title[language], MARKDOWN_HEADING);
         fputs("\n\n", file);
-        ending_write_paragraphs(file, levels_get(brief, level)->lesson[language]);
+
+        char lesson[ANSWER_BYTES] = "";
+        uint64_t changes = design->levels.changes;
+        if (design->levels.passed >> level & 1)
+            changes = design->levels.passing_designs[level];
+        levels_append_lesson(&TEXT(lesson), brief, level, changes, language);
+        ending_write_paragraphs(file, lesson);
     }
 }
 

@@ -22,6 +22,29 @@ void level_release(struct level_progress *levels)
 
 /* --- The design ------------------------------------------------------------------------------- */
 
+/* Rows that need the same new host each show its price, but pay for it only once. */
+static void level_find_shared_rows(struct design *design, int64_t cost)
+{
+    struct level_progress *levels = &design->levels;
+    const struct level *listed = levels_get(design->brief, levels->listed_level);
+    levels->shared_rows = 0;
+
+    for (uint32_t i = 0; i < listed->offer_count; i++) {
+        for (uint32_t k = 0; k < i && !(levels->shared_rows >> i & 1); k++) {
+            const uint64_t pair = levels_bit(listed->offers[i]) | levels_bit(listed->offers[k]);
+            if (levels->prices[i] <= 0 || levels->prices[k] != levels->prices[i] ||
+                (levels->changes & pair))
+                continue;
+            const uint64_t both = levels_toggle(
+                design->brief, levels_toggle(design->brief, levels->changes, listed->offers[i]),
+                listed->offers[k]);
+            if ((both & pair) == pair &&
+                (int64_t)levels_compute_cost(design->brief, both) == cost + levels->prices[i])
+                levels->shared_rows |= 1U << i | 1U << k;
+        }
+    }
+}
+
 /* A row that replaces another one is priced together with that replacement. */
 static void level_price_rows(struct design *design)
 {
@@ -35,6 +58,7 @@ static void level_price_rows(struct design *design)
         if (levels->changes & levels_bit(listed->offers[i]))
             levels->prices[i] = -levels->prices[i];
     }
+    level_find_shared_rows(design, cost);
 }
 
 static bool level_set_changes(struct model *model, uint64_t changes)
@@ -323,6 +347,25 @@ void level_continue(struct model *model)
 
 /* --- Links ------------------------------------------------------------------------------------ */
 
+/* A name is not used if the level does not know it yet, or if a later one excludes it. */
+static void level_report_unused_changes(struct model *model, const char *list, uint64_t linked)
+{
+    char name[CHANGE_NAME_BYTES], names[LINE_BYTES / 2] = "";
+    struct text text = TEXT(names);
+    while (text_list_next(&list, name, sizeof name)) {
+        const int change = levels_find_change(design_of(model)->brief->levels, name);
+        if (change < 0 || !(linked & levels_bit((uint32_t)change)))
+            text_printf(&text, "%s`%s`", text.used ? ", " : "", name);
+    }
+
+    language_clean(&text, 0);
+    if (text.used)
+        model_tell(model,
+                   tr(model->language, "This level cannot use these changes of the link: %s",
+                      "링크의 변경 중 이 레벨에서 쓸 수 없는 것: %s"),
+                   names);
+}
+
 static void level_apply_link(struct model *model, const char *changes)
 {
     struct design *design = design_of(model);
@@ -330,24 +373,16 @@ static void level_apply_link(struct model *model, const char *changes)
     const uint64_t own = design->levels.changes;
     const uint64_t linked =
         levels_parse_names(design->brief, design->levels.level, changes, unknown);
-    if (linked != own && level_set_changes(model, linked)) {
+    if (linked == own) {
+        level_show_result(model);
+    } else if (level_set_changes(model, linked)) {
         level_push_undo(&design->levels, own);
         level_remember_placements(model);
         model_tell(model, "%s",
                    tr(model->language, "This is the link's design. Undo (u) returns to yours.",
                       "링크의 설계입니다. 되돌리기(u)를 누르면 내 설계로 돌아갑니다."));
     }
-    if (linked == own)
-        level_show_result(model);
-
-    if (!unknown[0])
-        return;
-    struct text message = TEXT_CLEARED(model->message);
-    TEXT_TEMPLATE(&message,
-                  tr(model->language, "The link's change `{0}` is not offered at this level.",
-                     "링크의 `{0}` 변경은 이 레벨에서 제공하지 않습니다."),
-                  unknown);
-    language_clean(&message, 0);
+    level_report_unused_changes(model, changes, linked);
 }
 
 void level_follow_link(struct model *model, uint32_t level, const char *changes)

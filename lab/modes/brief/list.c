@@ -19,12 +19,7 @@ enum { REQUIREMENT_COLUMNS = 44 };
 static void list_append_requirements(struct text *to, const struct brief *brief,
                                      enum language language)
 {
-    const bool is_in_won = brief_is_in_won(brief);
-    char budget[96] = "";
-    design_append_money(&TEXT(budget), design_convert_budget(brief->budget, is_in_won), is_in_won,
-                        language);
-    text_printf(to, tr(language, "At most %s a month", "월 %s 이하"), budget);
-
+    brief_budget_add(to, brief, brief->budget, language);
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         const struct brief_requirement *requirement = &brief->requirements[i];
         if (i == 0 || requirement->trial != requirement[-1].trial)
@@ -45,8 +40,7 @@ static struct listed_brief *list_insert_entry(struct briefs *briefs, const struc
     struct listed_brief *entry = &briefs->entries[index];
     memmove(entry + 1, entry, (briefs->count++ - index) * sizeof *entry);
     *entry = (struct listed_brief){.minutes = brief->minutes,
-                                   .budget =
-                                       design_convert_budget(brief->budget, brief_is_in_won(brief)),
+                                   .budget = brief_convert_budget(brief, brief->budget),
                                    .is_in_won = brief_is_in_won(brief)};
     if (!brief->levels)
         entry->number = briefs->count - unnumbered;
@@ -161,8 +155,8 @@ static void list_append_state(struct text *to, const struct listed_brief *entry,
                               enum language language)
 {
     char amount[96] = "";
-    design_append_money(&TEXT(amount), entry->has_passed ? entry->best_cost : entry->budget,
-                        entry->is_in_won, language);
+    brief_price_add(&TEXT(amount), entry->is_in_won,
+                    entry->has_passed ? entry->best_cost : entry->budget, language);
 
     if (entry->has_passed)
         text_printf(to, tr(language, UI_GOOD("passed at %s"), UI_GOOD("통과, 월 %s")), amount);

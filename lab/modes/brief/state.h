@@ -83,7 +83,8 @@ struct level_progress {
 
     uint32_t listed_level, cursor;    /* The list of changes shows this level's offers. */
     int64_t prices[LEVEL_MAX_OFFERS]; /* What each row adds to the cost when it is on. */
-    char placements[4096];            /* NAME@HOST of each component when the design last ran. */
+    uint32_t shared_rows;  /* A bit for each row whose price also pays for another row. */
+    char placements[4096]; /* NAME@HOST of each component when the design last ran. */
     struct level_hint hint;
 
     /* After a pass, one more verification tries the design without its extra changes. */
@@ -261,10 +262,6 @@ void level_share_link(struct model *model);
 
 /* --- The drawing: draw.c, sheet.c, captions.c, goals.c, results.c and changes.c --------------- */
 void design_draw(const struct model *model, struct canvas *canvas);
-struct money design_convert_budget(uint64_t budget, bool is_in_won);
-/* Appends the dollars, and beside them the won if the brief's budget is in won. */
-void design_append_money(struct text *to, struct money money, bool is_in_won,
-                         enum language language);
 const char *design_price_host(struct frame_context *frame, const struct part *host);
 /* Draws a story, a review or the ending, which scroll. */
 void sheet_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);

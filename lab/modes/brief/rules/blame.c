@@ -36,7 +36,7 @@ static const struct words blame_request_marks[FAILURE_REASONS] = {
 static const struct words blame_loss_marks[LOST_CAUSES] = {
     [LOST_KILL] = {{"data only in memory", "메모리에만 저장"}},
     [LOST_POWER] = {{"data not on disk", "디스크 저장 전 유실"}},
-    [LOST_DISK] = {{"had the only copy", "유일한 디스크 유실"}},
+    [LOST_DISK] = {{"disk destroyed", "디스크 파괴"}},
     [LOST_DEMOTED] = {{"discarded writes", "강등 때 쓰기 유실"}},
     [LOST_BEHIND] = {{"replication lag", "복제 지연"}},
     [LOST_RESYNC] = {{"copied an empty master", "빈 마스터를 복제"}},
@@ -44,7 +44,8 @@ static const struct words blame_loss_marks[LOST_CAUSES] = {
     [LOST_WORKER] = {{"acked too early", "처리 전에 ack"}}};
 
 static const struct words blame_other_loss = {{"lost writes", "쓰기 유실"}};
-static const struct words blame_only_copy = {{"had the only copy", "여기에만 저장됨"}};
+static const struct words blame_unreachable = {{"data unreachable", "데이터 접근 불가"}};
+static const struct words blame_sessions = {{"sessions lost", "세션 유실"}};
 static const struct words blame_out_of_memory = {{"out of memory", "메모리 부족"}};
 
 static void blame_set(struct brief_blame *blame, const char *component, const struct words *mark)
@@ -111,20 +112,31 @@ enum ledger_cause blame_find_loss(struct world *world, uint32_t *component)
     return cause;
 }
 
-static void blame_data(struct world *world, const struct brief_run *run, struct brief_blame *blame)
+/* The ledger does not follow sessions, or writes that are merely unreachable. */
+static void blame_fault(const struct watch *watch, const struct world *world,
+                        const struct brief_run *run, struct brief_finding *finding)
+{
+    const struct words *mark = &blame_unreachable;
+    if (blame_watches(watch, world, "logged_out"))
+        mark = &blame_sessions;
+    if (run->fault[0] && finding->since_ns >= run->fault_ns)
+        blame_set(&finding->blame, run->fault_target, mark);
+}
+
+static void blame_data(const struct watch *watch, struct world *world, const struct brief_run *run,
+                       struct brief_finding *finding)
 {
     uint32_t component;
     const enum ledger_cause cause = blame_find_loss(world, &component);
     if (!component) {
-        if (run->fault[0])
-            blame_set(blame, run->fault_target, &blame_only_copy);
+        blame_fault(watch, world, run, finding);
         return;
     }
 
     const struct words *mark = &blame_loss_marks[cause];
     if (!mark->in[LANGUAGE_EN])
         mark = &blame_other_loss;
-    blame_set(blame, component_at(world, component)->name, mark);
+    blame_set(&finding->blame, component_at(world, component)->name, mark);
 }
 
 void blame_memory(const struct brief_run *run, struct brief_blame *blame)
@@ -145,7 +157,7 @@ void blame_tally_explain(const struct blame_tally *tally, const struct watch *wa
     else if (finding->deliveries.pool_owner[0])
         blame_set(blame, finding->deliveries.pool_owner, &blame_request_marks[REASON_POOL]);
     else if (blame_watches_data(watch, world))
-        blame_data(world, run, blame);
+        blame_data(watch, world, run, finding);
     else if (tally->cause.reason != REASON_NONE)
         blame_set(blame, component_at(world, tally->cause.component)->name,
                   &blame_request_marks[tally->cause.reason]);

@@ -11,6 +11,7 @@
 #define LAB_MODES_BRIEF_RULES_BRIEF_H
 
 #include "lab/course/lesson/lesson.h"
+#include "lab/output/price/price.h"
 #include "lab/session/session.h"
 
 #define BRIEF_MAX_TRIALS       12
@@ -286,11 +287,15 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
  * returns the goal's first requirement that has failed, or else the `need` itself. */
 uint32_t brief_goal_choose_requirement(const struct brief *brief,
                                        const struct brief_finding *findings, uint32_t goal);
-/* Appends a summary, such as "6 of 7 requirements pass. The design costs 40,000 won ($28) a
+/* Appends a summary, such as "6 of 7 requirements pass. The design costs $28 (40,000 won) a
  * month for 4 hosts." */
 void brief_summary_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, enum language language);
-/* Appends the budget, such as "At most 45,000 won a month". */
+/* Converts a budget to whole dollars at the price list's rate, if it is in won. */
+struct money brief_convert_budget(const struct brief *brief, uint64_t budget);
+/* Appends "$28", or "$28 (40,000 won)" if the brief's budget is in won. */
+void brief_price_add(struct text *to, bool is_in_won, struct money price, enum language language);
+/* Appends the budget, such as "At most $32 (45,000 won) a month". */
 void brief_budget_add(struct text *to, const struct brief *brief, uint64_t budget,
                       enum language language);
 void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount,

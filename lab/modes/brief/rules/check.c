@@ -108,9 +108,9 @@ static bool evaluate_design(struct checker *checker, const char *file, const cha
     return false;
 }
 
-static void record_known_price(struct checker *checker, uint64_t amount)
+static void record_known_price(struct checker *checker, struct money price)
 {
-    brief_money_add(&checker->known_prices, checker->brief, amount, LANGUAGE_EN);
+    brief_price_add(&checker->known_prices, brief_is_in_won(checker->brief), price, LANGUAGE_EN);
     text_add_char(&checker->known_prices, '\n');
 }
 
@@ -124,7 +124,7 @@ static void check_design(struct checker *checker, const char *file, unsigned see
     for (unsigned seed = 1; evaluate_design(checker, file, design, seed, seeds) && seed < seeds;)
         seed++;
     text_add(&checker->design_text, design);
-    record_known_price(checker, checker->result.cost);
+    record_known_price(checker, (struct money){checker->result.cost, checker->result.cost_cents});
     free(design);
 }
 
@@ -286,7 +286,7 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
         (struct check){.folder = folder, .language = language, .report = on_problem, .user = user};
     checker->design_text = (struct text){design_text, DESIGN_TEXT_BYTES, 0, false};
     checker->known_prices = TEXT(money);
-    record_known_price(checker, brief->budget);
+    record_known_price(checker, brief_convert_budget(brief, brief->budget));
     const struct prices *prices = prices_get();
     for (uint32_t i = 0; i < prices->count; i++) {
         money_add(&checker->known_prices, prices->rows[i].monthly, LANGUAGE_EN);

@@ -51,6 +51,22 @@ uint64_t design_sum_prices(const struct brief *brief, const struct world *world)
     return cost.monthly.cents;
 }
 
+/* Prices in won are rounded up, so the row with the fewest won to a dollar is nearest to the rate.
+ */
+struct money brief_convert_budget(const struct brief *brief, uint64_t budget)
+{
+    const struct prices *prices = prices_get();
+    struct money money = {.won = budget};
+    if (!brief_is_in_won(brief))
+        return (struct money){.cents = budget};
+
+    for (const struct price *row = prices->rows; row < prices->rows + prices->count; row++)
+        if (row->monthly.won && budget * row->monthly.cents / row->monthly.won > money.cents)
+            money.cents = budget * row->monthly.cents / row->monthly.won;
+    money.cents -= money.cents % 100;
+    return money;
+}
+
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct message_writer *writer)
 {

@@ -1,6 +1,8 @@
 /* Chooses a level's hints, and reviews a design that has passed. See levels.h. */
 #include "lab/modes/brief/rules/internal.h"
 
+#define LEVEL_TITLES_BYTES 512
+
 static uint64_t levels_find_nearest_solution(const struct level *level, uint64_t changes)
 {
     uint64_t nearest = level->designs[0].changes;
@@ -94,12 +96,20 @@ void levels_append_answer(struct text *to, const struct brief *brief, struct lev
 uint64_t levels_find_extras(const struct brief *brief, uint32_t level, uint64_t changes)
 {
     const struct level *definition = levels_get(brief, level);
+    uint64_t largest = 0;
+    bool has_solution = false;
     for (uint32_t i = 0; i < definition->design_count; i++) {
         const uint64_t needed = definition->designs[i].changes & definition->offered;
-        if (definition->designs[i].is_solution && (changes & needed) == needed)
-            return changes & definition->offered & ~needed;
+        if (!definition->designs[i].is_solution || (changes & needed) != needed ||
+            (has_solution && levels_count_changes(needed) <= levels_count_changes(largest)))
+            continue;
+        largest = needed;
+        has_solution = true;
     }
-    return 0;
+
+    if (!has_solution)
+        return 0;
+    return changes & definition->offered & ~largest;
 }
 
 void levels_append_excess(struct text *to, const struct brief *brief,
@@ -171,27 +181,51 @@ void levels_append_report(struct text *to, const struct brief_trying *evaluation
         text_add_char(to, '\n');
 }
 
-static void levels_append_alternative(struct text *to, const struct brief *brief,
-                                      const struct level_design *design, uint64_t own_cost,
+/* A solution counts as cheaper only if it saves money by a choice that belongs to its level. */
+static void levels_append_alternative(struct text *to, const struct brief *brief, uint32_t level,
+                                      const struct level_design *solution, uint64_t changes,
                                       enum language language)
 {
-    const uint64_t cost = levels_compute_cost(brief, design->changes);
-    char amount[48] = "";
-    brief_money_add(&TEXT(amount), brief, cost, language);
-
-    const char *format = tr(language, "Another design ({0}): {1}", "다른 설계({0}): {1}");
-    if (cost < own_cost)
-        format = tr(language, "A cheaper design ({0}): {1}", "더 저렴한 설계({0}): {1}");
+    const uint64_t cost = levels_compute_cost(brief, solution->changes);
+    const uint64_t savings = levels_find_savings(brief, changes, changes & ~solution->changes);
+    const uint64_t choices = levels_get(brief, level)->offered |
+                             (solution->changes ^ levels_get_reference(brief, level - 1));
     text_add(to, "\n\n");
-    TEXT_TEMPLATE(to, format, amount, design->trade_off[language]);
+    if (!(savings & choices) || cost >= levels_compute_cost(brief, changes)) {
+        TEXT_TEMPLATE(to, tr(language, "Another way: {0}", "다른 방법: {0}"),
+                      solution->trade_off[language]);
+        return;
+    }
+
+    char amount[48] = "", titles[LEVEL_TITLES_BYTES] = "";
+    brief_money_add(&TEXT(amount), brief, cost, language);
+    levels_append_titles(&TEXT(titles), brief, savings, language);
+    TEXT_TEMPLATE(to,
+                  tr(language, "A cheaper design ({0}) does without \"{1}\". {2}",
+                     "\"{1}\" 없이 통과하는 더 저렴한 설계({0})도 있습니다. {2}"),
+                  amount, titles, solution->trade_off[language]);
+}
+
+void levels_append_lesson(struct text *to, const struct brief *brief, uint32_t level,
+                          uint64_t changes, enum language language)
+{
+    const struct level *definition = levels_get(brief, level);
+    const char *separator = "";
+    for (uint32_t i = 0; i < definition->lesson_count; i++) {
+        char unknown[CHANGE_NAME_BYTES];
+        if (!template_test_condition(brief->levels, changes, definition->lessons[i].designs,
+                                     unknown))
+            continue;
+        text_printf(to, "%s%s", separator, definition->lessons[i].text[language]);
+        separator = "\n\n";
+    }
 }
 
 void levels_append_review(struct text *to, const struct brief *brief, uint32_t level,
                           uint64_t changes, uint64_t unneeded, enum language language)
 {
     const struct level *definition = levels_get(brief, level);
-    const uint64_t cost = levels_compute_cost(brief, changes);
-    text_add(to, definition->lesson[language]);
+    levels_append_lesson(to, brief, level, changes, language);
 
     if (unneeded) {
         text_add(to, tr(language, "\n\nYour design also passes without: ",
@@ -203,6 +237,6 @@ void levels_append_review(struct text *to, const struct brief *brief, uint32_t l
         const struct level_design *design = &definition->designs[i];
         const bool is_same = !((design->changes ^ (changes & ~unneeded)) & definition->offered);
         if (design->is_solution && design->trade_off[language] && !is_same)
-            levels_append_alternative(to, brief, design, cost, language);
+            levels_append_alternative(to, brief, level, design, changes & ~unneeded, language);
     }
 }

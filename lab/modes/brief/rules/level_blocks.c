@@ -169,7 +169,7 @@ static bool level_fence_open_level(struct level_fence *parser)
         return fence_report_too_many(fence, "level", LEVELS_MAX);
 
     parser->level = &parser->levels->levels[index];
-    parser->level->design_count = 0;
+    parser->level->design_count = parser->level->lesson_count = 0;
     parser->level->title[fence->state->language] = brief_strdup(command_word(&fence->command, 2));
     if (fence->state->language == LANGUAGE_EN) {
         parser->level->line = fence->command.line;
@@ -233,6 +233,23 @@ static bool level_fence_read_offers(const struct level_fence *parser)
     return true;
 }
 
+/* The words before the text are a condition on the changes. */
+static bool level_fence_read_lesson(const struct level_fence *parser)
+{
+    struct fence *fence = parser->fence;
+    const struct command *line = &fence->command;
+    if (!line->words[line->count - 1].quoted)
+        return fence_report_usage(fence, "lesson [CONDITION] \"TEXT\"");
+    if (parser->level->lesson_count == LEVEL_MAX_LESSONS)
+        return fence_report_too_many(fence, "lesson", LEVEL_MAX_LESSONS);
+
+    struct level_lesson *lesson = &parser->level->lessons[parser->level->lesson_count++];
+    level_fence_store_words(&lesson->designs, line, 1);
+    level_fence_replace(&lesson->text[fence->state->language],
+                        command_word(line, line->count - 1U));
+    return fence_check_condition(fence, lesson->designs);
+}
+
 static bool level_fence_read_level_line(struct level_fence *parser)
 {
     struct fence *fence = parser->fence;
@@ -244,7 +261,7 @@ static bool level_fence_read_level_line(struct level_fence *parser)
     if (word_is(line, 0, "goal"))
         return level_fence_read_text(fence, parser->level->goal, " ");
     if (word_is(line, 0, "lesson"))
-        return level_fence_read_text(fence, parser->level->lesson, "\n\n");
+        return level_fence_read_lesson(parser);
     if (word_is(line, 0, "offer"))
         return level_fence_read_offers(parser);
     if (word_is(line, 0, "solution") || word_is(line, 0, "trap"))
@@ -267,7 +284,7 @@ static bool level_fence_read_level_line(struct level_fence *parser)
 static const char *level_fence_check_level(const struct level_fence *parser, enum language language)
 {
     const struct level *level = parser->level;
-    if (!level->story[language] || !level->goal[language] || !level->lesson[language])
+    if (!level->story[language] || !level->goal[language] || !level->lesson_count)
         return "story, goal, lesson";
     if (!level->budget || !level->design_count)
         return "budget, solution";
@@ -494,7 +511,10 @@ void levels_free(struct brief_levels *levels)
         levels_free_texts(level->teaser);
         levels_free_texts(level->story);
         levels_free_texts(level->goal);
-        levels_free_texts(level->lesson);
+        for (unsigned i = 0; i < LEVEL_MAX_LESSONS; i++) {
+            free(level->lessons[i].designs);
+            levels_free_texts(level->lessons[i].text);
+        }
         for (unsigned i = 0; i < LEVEL_MAX_DESIGNS; i++)
             levels_free_texts(level->designs[i].trade_off);
     }

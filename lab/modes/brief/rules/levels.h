@@ -14,6 +14,7 @@
 #define LEVELS_MAX_CAUSES    64
 #define LEVEL_MAX_OFFERS     6
 #define LEVEL_MAX_DESIGNS    16
+#define LEVEL_MAX_LESSONS    32
 #define CHANGE_NAME_BYTES    24
 #define CHANGE_LIST_BYTES    (LEVELS_MAX_CHANGES * CHANGE_NAME_BYTES)
 #define CAUSE_MAX_CONDITIONS 4
@@ -37,8 +38,16 @@ struct level_design {
     uint32_t line;
 };
 
+/* A paragraph of a level's review. */
+struct level_lesson {
+    char *designs; /* A condition on the changes, as in the template. */
+    char *text[LANGUAGES];
+};
+
 struct level {
-    char *title[LANGUAGES], *story[LANGUAGES], *goal[LANGUAGES], *lesson[LANGUAGES];
+    char *title[LANGUAGES], *story[LANGUAGES], *goal[LANGUAGES];
+    struct level_lesson lessons[LEVEL_MAX_LESSONS];
+    uint32_t lesson_count;
     char *teaser[LANGUAGES];          /* The question that home shows. */
     uint64_t budget;                  /* In the brief's currency. */
     uint8_t offers[LEVEL_MAX_OFFERS]; /* Indexes of changes, in the order of the list. */
@@ -146,6 +155,9 @@ void levels_append_excess(struct text *to, const struct brief *brief,
 /* Appends a line for each goal of the level's tests, and for each earlier goal that has failed. */
 void levels_append_report(struct text *to, const struct brief_trying *evaluation,
                           enum language language);
+/* Appends the paragraphs of the level's lesson that apply to this design. */
+void levels_append_lesson(struct text *to, const struct brief *brief, uint32_t level,
+                          uint64_t changes, enum language language);
 /* Appends the level's lesson, the changes in `unneeded`, and the other declared solutions. */
 void levels_append_review(struct text *to, const struct brief *brief, uint32_t level,
                           uint64_t changes, uint64_t unneeded, enum language language);

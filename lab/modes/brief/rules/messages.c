@@ -36,6 +36,17 @@ void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount
     money_add_amount(to, amount, brief_is_in_won(brief), language);
 }
 
+void brief_price_add(struct text *to, bool is_in_won, struct money price, enum language language)
+{
+    money_add_dollars(to, price.cents);
+    if (!is_in_won)
+        return;
+
+    text_add(to, tr(language, " (", "("));
+    money_add_won(to, price.won, language);
+    text_add_char(to, ')');
+}
+
 uint32_t brief_goal_choose_requirement(const struct brief *brief,
                                        const struct brief_finding *findings, uint32_t goal)
 {
@@ -76,13 +87,8 @@ void brief_summary_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, enum language language)
 {
     char money[48] = "";
-    struct text amount = TEXT(money);
-    brief_money_add(&amount, brief, result->cost, language);
-    if (brief_is_in_won(brief)) {
-        text_add(&amount, " (");
-        money_add_dollars(&amount, result->cost_cents);
-        text_add_char(&amount, ')');
-    }
+    brief_price_add(&TEXT(money), brief_is_in_won(brief),
+                    (struct money){.won = result->cost, .cents = result->cost_cents}, language);
     if (language == LANGUAGE_KO)
         text_printf(to, "요구 사항 %u개 중 %u개를 통과했습니다. ", result->total_count,
                     result->passed_count);
@@ -105,7 +111,8 @@ void brief_budget_add(struct text *to, const struct brief *brief, uint64_t budge
                       enum language language)
 {
     char money[48] = "";
-    brief_money_add(&TEXT(money), brief, budget, language);
+    brief_price_add(&TEXT(money), brief_is_in_won(brief), brief_convert_budget(brief, budget),
+                    language);
     WRITE_MESSAGE(&((struct message_writer){to, language, NULL}), "At most {0} a month",
                   "월 {0} 이하", money);
 }
@@ -355,17 +362,16 @@ void brief_finding_add(struct text *to, const struct brief *brief,
     if (!finding->passed && finding->since_ns == TIME_NEVER) {
         const struct brief_trial *trial = &brief->trials[brief->requirements[requirement].trial];
         if (trial->each == EACH_HOST)
-            WRITE_MESSAGE(&writer,
-                          "This trial needs a host that runs {0}, but the design has none.",
+            WRITE_MESSAGE(&writer, "This test needs a host that runs {0}, but the design has none.",
                           "이 테스트에는 {0} 호스트가 필요한데 설계에 없습니다.", trial->hosted);
         else
-            WRITE_MESSAGE(&writer, "The design has no {0} for this trial.",
+            WRITE_MESSAGE(&writer, "The design has no {0} for this test.",
                           "설계에 이 테스트의 대상({0})이 없습니다.", trial->kind);
         return;
     }
     if (run->stopped_early && brief->requirements[requirement].check_ns > run->now_ns) {
         text_add_decimal(&TEXT(since), (int64_t)(run->now_ns / MS_NS), 3);
-        WRITE_MESSAGE(&writer, "Every server had failed at {0} s, so the trial stopped.",
+        WRITE_MESSAGE(&writer, "Every server had failed at {0} s, so the test stopped.",
                       "{0}초에 모든 서버가 다운되어 테스트를 중단했습니다.", since);
         return;
     }

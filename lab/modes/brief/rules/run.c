@@ -404,7 +404,8 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget,
         trial->world->events > MAX_EVENTS_PER_RUN) {
         WRITE_MESSAGE(
             writer,
-            "trial \"{0}\" would take too long; check for a component that retries without a delay",
+            "the test \"{0}\" would take too long; check for a component that retries without a "
+            "delay",
             "\"{0}\" 테스트가 너무 오래 걸립니다. 대기 없이 재시도를 반복하는 구성 요소가 있는지 "
             "확인하세요",
             definition->title[writer->language]);

@@ -78,7 +78,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     assert_shows(lab, "40,000 won");
     assert_saved_design_passes(lab);
     enter(lab);
-    assert_shows(lab, "20,000 won");
+    assert_shows(lab, "at $14");
     assert_shows(lab, "Sticky sessions");
     type(lab, "o");
     assert_shows(lab, "20,000");

@@ -135,7 +135,7 @@ static void a_link_leaves_the_stored_design_alone(void **state)
     struct lab *lab = open_levels(progress);
     type(lab, "e3");
     location_go(&lab->model, "#grow-a-chat&level=1&changes=bigger,aof,%1b[2J");
-    assert_shows(lab, "`aof` is not offered at this level");
+    assert_shows(lab, "This level cannot use these changes of the link: `aof`, `.[2j`");
     assert_address(lab, "#grow-a-chat&level=1&changes=bigger");
     location_go(&lab->model, "#grow-a-chat&level=99");
     assert_shows(lab, "level 99, which does not exist");

@@ -107,7 +107,7 @@ static void a_failed_requirement_reports_its_time_and_component(void **state)
     assert_output_has(" s; web lost power at 3 s.");
     brief_summary_add(&TEXT(said), brief, &result, LANGUAGE_EN);
     assert_string_equal(
-        said, "4 of 5 requirements pass. The design costs 10,000 won ($7) a month for 1 host.");
+        said, "4 of 5 requirements pass. The design costs $7 (10,000 won) a month for 1 host.");
 }
 
 static void a_failing_value_is_never_rounded_to_a_passing_one(void **state)

@@ -156,6 +156,35 @@ static void a_run_decides_the_verdict_and_the_cause(void **state)
     brief_close(brief);
 }
 
+/* The store is down from 1 s until `start`, and is sampled every second. */
+static void a_timed_goal_shows_when_it_held_for_good(void **state)
+{
+    (void)state;
+    static const char *const rows[][2] = {
+        {"at 2500ms start cache\n", "pass   Up: 2 s\n"},
+        {"at 4500ms start cache\n", "pass   Up: 4 s\n"},
+        {"at 5500ms start cache\n", "FAIL   Up: 5 s\n"},
+        {"at 2500ms start cache\nat 3500ms kill cache\nat 6500ms start cache\n",
+         "FAIL   Up: 6 s\n"},
+        {"at 2500ms start cache\nat 9500ms kill cache\n", "FAIL   Up: never\n"},
+        {"at 9500ms start cache\n", "FAIL   Up: never\n"}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char trial[512] = "", report[1024] = "";
+        text_printf(
+            &TEXT(trial),
+            "```lab trial \"Outage\"\nat 1s kill cache\n%srun 10s\nneed \"Up\" cache.up >= 1\n"
+            "and app.sent.since >= 0\nwithin 4s after 1s\n```\n```lab cause",
+            rows[i][0]);
+        write_brief(".md", "```lab cause", trial);
+        struct brief *brief = open_brief();
+        append_report(&TEXT(report), brief, AOF);
+        if (!strstr(report, rows[i][1]))
+            fail_msg("%s gives: %s", rows[i][0], report);
+        brief_close(brief);
+    }
+}
+
 static void a_design_without_the_host_fails_and_says_why(void **state)
 {
     (void)state;
@@ -165,7 +194,7 @@ static void a_design_without_the_host_fails_and_says_why(void **state)
     assert_false(evaluate(brief, AOF));
     brief_finding_add(&TEXT(reason), brief, &result, 0, LANGUAGE_EN);
     assert_string_equal(reason,
-                        "This trial needs a host that runs other, but the design has none.");
+                        "This test needs a host that runs other, but the design has none.");
     brief_close(brief);
 }
 
@@ -201,6 +230,9 @@ static void check_reports_mistakes(void **state)
         {".md", "when lost power", "when lost keys", "no reason named `keys`"},
         {".md", "when cache.lost > 0", "when cache.lsot > 0", "unknown metric `lsot`"},
         {".md", "budget 7 USD", "budget 7 KRW", "`budget` is missing or invalid"},
+        {".md", "and app.acked > 0", "within 5s after 1s", "the time limit must be"},
+        {".md", "try aof", "blame cache.lsot \"Mark\"", "unknown metric `lsot`"},
+        {".md", "lesson \"", "lesson fast \"", "declares a change named `fast`"},
         {".md", "change spare", "change aof", "aof"},
         {"ko.md", "trap big", "trap spare", "ko.md:"},
         {"ko.md", "try aof\n", "", "ko.md:"},
@@ -225,6 +257,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(changes_choose_the_lines_of_the_world),
         cmocka_unit_test(a_run_decides_the_verdict_and_the_cause),
+        cmocka_unit_test(a_timed_goal_shows_when_it_held_for_good),
         cmocka_unit_test(a_design_without_the_host_fails_and_says_why),
         cmocka_unit_test(a_full_list_gets_the_hint_to_take_a_change_back),
         cmocka_unit_test(check_reports_mistakes)};

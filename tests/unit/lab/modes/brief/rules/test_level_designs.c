@@ -4,36 +4,11 @@
  * OUTAGE_HINTED_DESIGNS=50 also follows the hints from that many random designs, and
  * OUTAGE_ALL_DESIGNS=1 runs every combination of each level, the passing ones with three seeds.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
+#include "tests/unit/fixtures/chat_levels_fixture.h"
+
 #include <stdlib.h>
 
-#include <cmocka.h>
-
-#include "lab/modes/brief/rules/levels.h"
-
 #define MAX_HINTS 40
-
-static struct brief *brief;
-static struct brief_result result;
-
-static int open_chat(void **state)
-{
-    char error[1024] = "";
-    (void)state;
-    brief = brief_open(OUTAGE_SOURCE_DIR "/briefs/grow-a-chat", LANGUAGE_EN, &TEXT(error));
-    assert_string_equal(error, "");
-    return 0;
-}
-
-static int close_chat(void **state)
-{
-    (void)state;
-    brief_close(brief);
-    return 0;
-}
 
 static unsigned long read_count(const char *variable)
 {

@@ -1,0 +1,71 @@
+/* Checks that every part of a link is either used or reported, on the screen and with --plain. */
+#include "tests/unit/fixtures/main_path_fixture.h"
+
+#define UNUSED "Part of the link was not used: "
+
+static void the_screen_reports_what_it_did_not_use(void **state)
+{
+    (void)state;
+    static const char *const rows[][2] = {
+        {"#grow-a-chat&changes=sockets", UNUSED "`changes=sockets`."},
+        {"#grow-a-chat&level=0", UNUSED "`level=0`."},
+        {"#grow-a-chat&level=-1&changes=", UNUSED "`level=-1`, `changes=`."},
+        {"#grow-a-chat&level=4294967297", UNUSED "`level=4294967297`."},
+        {"#grow-a-chat&level=1&level=2", UNUSED "`level=1`."},
+        {"#grow-a-chat&lvl=2&extra", UNUSED "`lvl=2`, `extra`."},
+        {"#grow-a-chat&amp;level=2", "The link's `&amp;` was read as `&`."},
+        {"#grow-a-chat&level=3&changes=twin,second,cpu",
+         "This level cannot use these changes of the link: `twin`, `cpu`"},
+        {"#grow-a-chat&level=2.&v=0.14.0&utm_source=x&fbclid=1?gclid=2", ""},
+        {"#shop-sessions&level=2", UNUSED "`level=2`."},
+        {"#1&step=nowhere&lang=fr", UNUSED "`step=nowhere`, `lang=fr`."},
+        {"#1&step=fix", UNUSED "`step=fix`."},
+        {"#1&step=guess", ""},
+        {"#explore=persistence&step=why&tour=none&stop=99",
+         UNUSED "`step=why`, `tour=none`, `stop=99`."},
+        {"#explore=persistence&step=try&tour=story&stop=1", ""},
+        {"#9&drill=aof&seed=3", UNUSED "`9`, `seed=3`."},
+        {"#list=nothing", UNUSED "`list=nothing`."},
+        {"#list=briefs", ""}};
+
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        model_home(&lab->model);
+        lab->model.slices = true;
+        lab->model.message[0] = 0;
+        location_go(&lab->model, rows[i][0]);
+        if (strcmp(lab->model.message, rows[i][1]) != 0)
+            fail_msg("%s gives: %s", rows[i][0], lab->model.message);
+    }
+    close_lab(lab);
+}
+
+static void plain_mode_opens_a_level_and_reports_the_rest(void **state)
+{
+    (void)state;
+    static const char *const rows[][2] = {
+        {"'#grow-a-chat&level=3&changes=bus,twin'", "level=3&changes=bus,twin&v="},
+        {"'#grow-a-chat&level=2&lang=ko'", "레벨 2/6"},
+        {"'#grow-a-chat&changes=bus'", UNUSED "`changes=bus`."},
+        {"'#shop-sessions&level=2'", UNUSED "`level=2`."},
+        {"'#level=3'", UNUSED "`level=3`."}};
+    static char output[32768];
+    struct where place = place_make();
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char arguments[LINE_BYTES] = "";
+        text_printf(&TEXT(arguments), "--lang en --plain %s <<END\ny\nEND", rows[i][0]);
+        assert_int_equal(place_outage(&place, arguments, output, sizeof output), 0);
+        if (!strstr(output, rows[i][1]))
+            fail_msg("%s gives: %s", rows[i][0], output);
+    }
+    place_remove(&place);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_screen_reports_what_it_did_not_use),
+        cmocka_unit_test(plain_mode_opens_a_level_and_reports_the_rest)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

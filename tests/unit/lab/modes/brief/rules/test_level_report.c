@@ -1,0 +1,96 @@
+/* Checks the figures, causes and reviews of a few designs of "Grow a chat". */
+#include "tests/unit/fixtures/chat_levels_fixture.h"
+
+#define LEVEL_4 "sockets,threads,aof,autostart,bus,fetch,second,move,heartbeat"
+
+static struct brief_report *report_first_test(uint32_t level, const char *names)
+{
+    return report_design(&(struct brief_options){.level = level, .changes = parse_design(names)},
+                         1);
+}
+
+static void a_failed_goal_names_its_component(void **state)
+{
+    (void)state;
+    static const struct {
+        uint32_t level, goal;
+        const char *changes, *title, *figure, *component, *mark;
+    } rows[] = {
+        {1, 0, "threads", "1,000 users arrive", "766 users", "lb", "refuses 234 users"},
+        {1, 2, "sockets", "1,000 users arrive", "9 s", "chat-a", "4 of 4 threads busy"},
+        {2, 2, "sockets,threads,autostart,replica", "Power cut on host-1", "647 lost", "redis-2",
+         "copied the empty master"},
+        {5, 0, LEVEL_4 ",standby,sentinel,follow", "Without host-1", "never", "db", "no replica"}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct brief_report *report = report_first_test(rows[i].level, rows[i].changes);
+        const struct brief_test *test = brief_report_find_failure(report);
+        const struct brief_goal *goal = brief_test_find_failure(test);
+        assert_string_equal(test->title[LANGUAGE_EN], rows[i].title);
+        assert_ptr_equal(goal, &test->goals[rows[i].goal]);
+        assert_string_equal(goal->figure[LANGUAGE_EN], rows[i].figure);
+        assert_string_equal(goal->cause.component, rows[i].component);
+        assert_string_equal(goal->cause.mark[LANGUAGE_EN], rows[i].mark);
+        assert_string_not_equal(goal->cause.mark[LANGUAGE_KO], rows[i].mark);
+        brief_report_free(report);
+    }
+}
+
+static void one_run_can_have_two_causes(void **state)
+{
+    (void)state;
+    struct brief_report *report = report_first_test(2, "sockets,second,bus,autostart,replica");
+    const struct brief_goal *goals = report->tests[0].goals;
+    assert_true(goals[0].passed);
+    assert_string_equal(goals[1].figure[LANGUAGE_EN], "never");
+    assert_string_equal(goals[1].cause.component, "chat-b");
+    assert_string_equal(goals[2].cause.component, "redis-2");
+
+    /* A test that has not run yet has no earlier result either. */
+    assert_ptr_equal(brief_report_find_same(report, &report->tests[0]), &report->tests[0]);
+    assert_null(brief_report_find_same(report, &report->tests[report->test_count - 1]));
+    struct brief_test elsewhere = report->tests[0];
+    text_add(&TEXT_CLEARED(elsewhere.target), "data-1");
+    assert_null(brief_report_find_same(report, &elsewhere));
+    brief_report_free(report);
+}
+
+static const char *write_review(uint32_t level, const char *names)
+{
+    static char review[4096];
+    levels_append_review(&TEXT_CLEARED(review), brief, level, parse_design(names), 0, LANGUAGE_EN);
+    return review;
+}
+
+static void a_review_is_about_this_design(void **state)
+{
+    (void)state;
+    assert_non_null(strstr(write_review(1, "sockets,threads"), "four STOMP threads"));
+    assert_null(strstr(write_review(1, "sockets,second,bus"), "four STOMP threads"));
+    assert_non_null(strstr(write_review(1, "sockets,second,bus"),
+                           "A cheaper design ($12) does without \"Add a chat server on host-2\"."));
+
+    /* The other solution is cheaper here too, but not because of its fsync. */
+    const char *review = write_review(2, "sockets,threads,second,bus,autostart,aof");
+    assert_non_null(strstr(review, "Another way: An fsync"));
+    assert_null(strstr(review, "cheaper"));
+    assert_null(strstr(write_review(4, LEVEL_4), "health check"));
+}
+
+static void level_6_accepts_the_queue_alert(void **state)
+{
+    (void)state;
+    const uint64_t changes = levels_get_reference(brief, 6) | parse_design("queue");
+    assert_true(levels_is_within_limit(brief, 6, changes));
+    assert_int_equal(levels_find_extras(brief, 6, changes), 0);
+    assert_int_equal(levels_choose_hint(brief, 6, changes, NULL).change, -1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_failed_goal_names_its_component),
+                                       cmocka_unit_test(one_run_can_have_two_causes),
+                                       cmocka_unit_test(a_review_is_about_this_design),
+                                       cmocka_unit_test(level_6_accepts_the_queue_alert)};
+    return cmocka_run_group_tests(tests, open_chat, close_chat);
+}

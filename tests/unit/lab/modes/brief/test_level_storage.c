@@ -1,0 +1,126 @@
+/* Checks that no level's design, pass or hint is lost to a replay, a kill or another window. */
+#include "tests/unit/fixtures/small_data_fixture.h"
+
+#include "lab/course/path/path_brief.h"
+
+static void assert_design(struct lab *lab, uint32_t level, const char *names)
+{
+    const struct design *design = design_of(&lab->model);
+    assert_int_equal(design->levels.level, level);
+    assert_int_equal(design->levels.changes, parse_changes(design, names));
+}
+
+/* Leaves the design on its review. */
+static void pass_level(struct lab *lab, const char *toggled)
+{
+    toggle_changes(lab, toggled);
+    assert_true(run_design(lab));
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_int_equal(design_of(&lab->model)->stage, STAGE_REVIEW);
+}
+
+static void passing_again_keeps_the_next_design(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    open_stored_level(lab);
+    pass_level(lab, "fix1");
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    toggle_changes(lab, "a2");
+
+    press_keys(lab, KEYS_LEVEL_PREVIOUS);
+    pass_level(lab, "");
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_design(lab, 2, "fix1,a2");
+    assert_shows(lab, "Your design for this level was kept");
+    press_keys(lab, KEYS_LEVEL_UNDO);
+    assert_design(lab, 2, "fix1");
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void two_windows_keep_each_others_levels(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *first = start_program(&place), *second = start_program(&place);
+    open_stored_level(first);
+    open_stored_level(second);
+    press_keys(second, KEYS_LEVEL_NEXT);
+    toggle_changes(second, "b2");
+    pass_level(first, "fix1");
+
+    press_keys(first, KEYS_MAIN_BUTTON);
+    assert_design(first, 2, "fix1,b2");
+    press_keys(second, KEYS_LEVEL_PREVIOUS);
+    assert_design(second, 1, "fix1");
+    kill_program(first);
+    kill_program(second);
+    place_remove(&place);
+}
+
+static void a_pass_and_its_hints_survive_a_kill(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    assert_false(path_read_levels(&lab->model).is_started);
+    open_stored_level(lab);
+    press_keys(lab, KEYS_LEVEL_CHANGE KEYS_LEVEL_HINT);
+    pass_level(lab, "fix1");
+    press_keys(lab, KEYS_MAIN_BUTTON KEYS_LEVEL_CHANGE KEYS_LEVEL_HINT KEYS_LEVEL_HINT);
+    kill_program(lab);
+
+    lab = start_program(&place);
+    open_stored_level(lab);
+    pass_level(lab, "fix2");
+    kill_program(lab);
+
+    lab = start_program(&place);
+    const struct path_levels levels = path_read_levels(&lab->model);
+    assert_int_equal(levels.count, SMALL_LEVEL_COUNT);
+    assert_int_equal(levels.current, 2);
+    assert_int_equal(levels.passed_count, 2);
+    assert_string_equal(levels.levels[1].title.in[LANGUAGE_KO], "Crash");
+    assert_true(!levels.levels[0].used_hints && levels.levels[1].used_hints);
+
+    screen_enter(&lab->model, "briefs", 0);
+    assert_shows(lab, "2 of 4 levels passed");
+    const struct design *design = open_stored_level(lab);
+    assert_int_equal(design->stage, STAGE_REVIEW);
+    assert_true(attempt_has_passed(&design->attempt));
+    kill_program(lab);
+    place_remove(&place);
+}
+
+/* This user of 0.14.0 passed level 1, and then skipped level 2 after one change. */
+static void the_passes_of_0_14_0_get_their_ticks(void **state)
+{
+    (void)state;
+    static const char *const scripts[] = {"level 1\n1 fix1\n", "level 1\n1 fix1\n2 fix1\n",
+                                          "level 2\n1 fix1\n2 fix1,a2\n",
+                                          "level 3\n1 fix1\n2 fix1,a2\n3 fix1,fix2,a3\n"};
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++)
+        assert_true(progress_design(lab->model.progress,
+                                    &(struct saved_design){.brief = PATH_BRIEF_ID}, scripts[i],
+                                    NOW + i));
+
+    const struct path_levels levels = path_read_levels(&lab->model);
+    assert_true(levels.levels[0].is_passed && levels.passed_count == 1);
+    open_stored_level(lab);
+    assert_design(lab, 3, "fix1,fix2,a3");
+    kill_program(lab);
+    place_remove(&place);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {small_levels_test(passing_again_keeps_the_next_design),
+                                       small_levels_test(two_windows_keep_each_others_levels),
+                                       small_levels_test(a_pass_and_its_hints_survive_a_kill),
+                                       small_levels_test(the_passes_of_0_14_0_get_their_ticks)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
