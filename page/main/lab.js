@@ -14,6 +14,7 @@ import {language, say} from './words.js';
 /** @typedef {{folder: string, files: import('./program.js').Files}} Project Its files are outside HOME. */
 
 const WORLDS = `${HOME}/.local/share/outage/worlds`;
+const PASTE_KEY = /Macintosh|iPad/.test(navigator.userAgent) ? 'Cmd-V' : 'Ctrl-V';
 const STATUS_MISUSE = 2;
 const STATUS_OUT_OF_MEMORY = -2; // See page/worker.js.
 const LAST_SAVE_MS = 2000; // a lab in a long computation does not answer, and must still be replaceable
@@ -129,7 +130,7 @@ export function start(world) {
 
 /** @param {string} what @param {import('./program.js').Files} files @param {boolean} keeps */
 function run(what, files, keeps) {
-  const env = {OUTAGE_PAGE: getLinkBase(), ...(!keeps && {OUTAGE_PROGRESS: ''})};
+  const env = {OUTAGE_PAGE: getLinkBase(), OUTAGE_PASTE_KEY: PASTE_KEY, ...(!keeps && {OUTAGE_PROGRESS: ''})};
   const args = ['--lang', language, '--theme', theme, ...(what ? [what] : [])];
   terminal.write('\x1bc'); // in order with what the last lab wrote, unlike reset()
   const program = new Program({args, env, files, rows: terminal.rows, columns: terminal.cols}, onNews);

@@ -1,6 +1,6 @@
-// The size and spacing of the text, and the pixels of underscores, descenders, boxes and charts.
+// The size and spacing of the text, the pixels of underscores, descenders, boxes and charts, and the links and keys that it shows.
 import assert from 'node:assert/strict';
-import {launchShell, Tab, TALL_PHONE} from './browser.mjs';
+import {DESKTOP, launchShell, Tab, TALL_PHONE, until} from './browser.mjs';
 
 /** The font's size in 0.14.0, below which the text must not shrink, and the line height in em. */
 const WINDOWS = [
@@ -122,5 +122,44 @@ export default {
       await tab.page.setViewportSize({width, height});
       await checkPixels(tab.page, `${width}x${height}`);
     }
+  },
+
+  async 'links: a URL that the program wrote opens in a new tab, also from its second row'({open, profile}) {
+    const docs = 'https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/';
+    for (const device of [DESKTOP, TALL_PHONE]) {
+      const context = await profile(device);
+      await context.route('https://redis.io/**', route => route.fulfill({body: 'the documentation'}));
+      const tab = await open('#explore=persistence,question=loss&step=settings', context);
+      await tab.shows('https://redis.io');
+      const links = tab.page.getByRole('link', {name: docs, exact: true});
+      await until(async () => (await links.count()) === (device.hasTouch ? 2 : 1), () => 'each row of the URL must be a link');
+
+      const presses = [() => links.last().click()];
+      if (device.hasTouch) {
+        const {x, y} = await links.first().boundingBox(), farAbove = y - 12; // A finger need not hit the row itself.
+        presses.push(() => tab.page.touchscreen.tap(x + 20, farAbove));
+      }
+      for (const press of presses) {
+        const [opened] = await Promise.all([context.waitForEvent('page'), press()]);
+        await opened.waitForURL(docs);
+        assert.equal(await opened.evaluate(() => window.opener), null);
+        await opened.close();
+      }
+    }
+  },
+
+  async 'links: a URL that somebody typed stays text'({open}) {
+    const tab = await open('#list=meeting');
+    await tab.shows('type a question');
+    await tab.press('/');
+    await tab.field();
+    await tab.page.keyboard.insertText('Is https://example.org/ down?');
+    await tab.press('Enter', 'https://example.org/');
+    assert.equal(await tab.page.locator('#screen a').count(), 0);
+  },
+
+  async 'keys: a Mac is told its own paste key'({open, profile}) {
+    for (const [userAgent, key] of [['Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7)', 'Cmd-V'], ['Mozilla/5.0 (Windows NT 10.0)', 'Ctrl-V']])
+      await (await open('#list=meeting', await profile({userAgent}))).shows(`${key}  Paste`);
   },
 };

@@ -1,6 +1,7 @@
 /* Panels and controls.  Without grey backgrounds, a fill is replaced by brackets or a border. */
 #include "lab/tui/ui/controls.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static void draw_border_label(struct canvas *canvas, int row, int column, int limit,
@@ -101,6 +102,11 @@ const char *ui_key_name(const char *label)
                                            {"Delete", "Del"}, {"Shift Tab", "Shift-Tab"}};
     if (label[0] >= 'A' && label[0] <= 'Z' && !label[1])
         return capitals[label[0] - 'A'];
+
+    /* The browser handles a paste, so the page says which key does that on this computer. */
+    const char *paste_key = strcmp(label, "Ctrl-V") == 0 ? getenv("OUTAGE_PASTE_KEY") : NULL;
+    if (paste_key)
+        return paste_key;
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(label, names[i][0]) == 0)
