@@ -1,6 +1,8 @@
 /* Lays out the panel's cards, and writes each card's title and figure. */
 #include "lab/app/panel/series.h"
 
+#include "lab/app/view/page.h"
+
 #define MIN_CARD_COLUMNS    24 /* Narrower cards do not stand side by side. */
 #define MIN_PANEL_COLUMNS   16
 #define ROOMY_PANEL_COLUMNS 100
@@ -158,8 +160,9 @@ static void draw_chart_card(struct canvas *canvas, struct rect card, const struc
     /* A finger needs a larger target than the title's row. */
     if (has_next)
         canvas_spot(canvas, card.row - grid->top_edge, card.column,
-                    grid->top_edge + ui_min(card.rows, grid->heading_rows + 1), card.columns,
-                    spot_key("C"));
+                    ui_min(grid->top_edge + card.rows,
+                           ui_max(TAP_ROWS, grid->top_edge + grid->heading_rows + 1)),
+                    card.columns, spot_key("C"));
 }
 
 void panel_draw_cards(struct canvas *canvas, struct rect area, const struct panel *panel)

@@ -53,7 +53,8 @@ int panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel
     const int end = line.column + line.columns;
     const int first =
         ui_right(canvas, line.row, end, STYLE_MUTED, UI_FIT(line.columns, full, brief));
-    canvas_spot(canvas, line.row, first, 1, end - first, spot_key("Space"));
+    if (!canvas->phone) /* A finger cannot hit a single row, so it uses a button or the menu. */
+        canvas_spot(canvas, line.row, first, 1, end - first, spot_key("Space"));
     return first;
 }
 

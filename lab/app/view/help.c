@@ -245,6 +245,13 @@ void chrome_help(const struct model *model, struct canvas *canvas, uint32_t max_
     canvas_release(&sheet);
 }
 
+static int measure_menu_button(const struct model *model, const struct canvas *canvas,
+                               const struct action *row)
+{
+    return ui_button_width(canvas,
+                           &(struct ui_button){row->label, .label = row->words[model->language]});
+}
+
 void chrome_menu(const struct model *model, struct canvas *canvas)
 {
     static const struct action home_rows[] = {{"s", .words = {"Sandbox", "샌드박스"}},
@@ -258,20 +265,36 @@ void chrome_menu(const struct model *model, struct canvas *canvas)
     memcpy(rows, home_rows, sizeof home_rows);
     if (model->screen->list_menu)
         count = (int)model->screen->list_menu(model, rows);
-    /* A long menu drops the padding of its buttons so that its last rows still fit. */
-    int row_step = ui_max(1, ui_min(3, (canvas->rows - 6) / ui_max(count, 1))), columns = 34;
+
+    int columns = 34;
     for (int i = 0; i < count; i++)
-        columns = ui_max(
-            columns,
-            ui_button_width(canvas, &(struct ui_button){.key = rows[i].label,
-                                                        .label = rows[i].words[model->language]}));
-    struct rect inside =
-        open_overlay(model, canvas, row_step * count, ui_min(max_inner_columns(canvas), columns),
-                     tr(model->language, "Menu", "메뉴"));
-    for (int i = 0; i < count && row_step * (i + 1) <= inside.rows; i++)
-        ui_button(canvas, inside.row + row_step * i + (row_step > 1), inside.column,
-                  &(struct ui_button){rows[i].label, rows[i].words[model->language],
-                                      .padded = row_step == 3, .columns = inside.columns});
+        columns = ui_max(columns, measure_menu_button(model, canvas, &rows[i]));
+    columns = ui_min(max_inner_columns(canvas), columns);
+
+    /* A long menu puts short buttons side by side, and only then drops their padding. */
+    const int room = canvas->rows - 6, half = (columns - 1) / 2;
+    bool starts_pair[MENU_ROWS_MAX] = {0};
+    int lines = count;
+    for (int i = count - 2; i >= 0 && lines * TAP_ROWS > room; i--) {
+        starts_pair[i] = !starts_pair[i + 1] &&
+                         measure_menu_button(model, canvas, &rows[i]) <= half &&
+                         measure_menu_button(model, canvas, &rows[i + 1]) <= half;
+        lines -= starts_pair[i];
+    }
+
+    const int step = ui_max(1, ui_min(TAP_ROWS, room / ui_max(lines, 1)));
+    const struct rect inside =
+        open_overlay(model, canvas, step * lines, columns, tr(model->language, "Menu", "메뉴"));
+    for (int i = 0, line = 0; i < count && step * (line + 1) <= inside.rows; i++) {
+        const bool ends_pair = i > 0 && starts_pair[i - 1];
+        struct ui_button button = {rows[i].label, rows[i].words[model->language],
+                                   .padded = step == TAP_ROWS, .columns = inside.columns};
+        if (starts_pair[i] || ends_pair)
+            button.columns = half;
+        ui_button(canvas, inside.row + step * line + (step > 1),
+                  inside.column + ends_pair * (inside.columns - half), &button);
+        line += !starts_pair[i];
+    }
 }
 
 static int longest_line(const char *text)

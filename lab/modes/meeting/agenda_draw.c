@@ -11,10 +11,21 @@
 #include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/records.h"
 
+#define MAX_PADDED_DISCUSSIONS 3
+
 static const struct agenda *shown_agenda(const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
     return meeting->started_ms ? &meeting->agenda : &meeting->plan;
+}
+
+/* Returns 1 if each row of the card gets a blank row on both sides, which a finger needs. Only a
+ * tall phone has the room, and only for a few questions. */
+static int get_row_padding(const struct model *model, const struct canvas *canvas)
+{
+    const struct agenda *agenda = shown_agenda(model);
+    return canvas->phone && canvas->rows >= SHORT_PHONE_ROWS &&
+           agenda->discussions.count <= MAX_PADDED_DISCUSSIONS;
 }
 
 /* The list of names takes two rows. */
@@ -43,24 +54,29 @@ static void draw_participants(const struct model *model, struct canvas *canvas, 
         return;
     column += ui_width(names) + 3;
     ui_text(canvas, area.row, column, end, STYLE_MUTED, UI_FIT(end - column, edit));
-    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("e"));
+    const int padding = get_row_padding(model, canvas);
+    canvas_spot(canvas, area.row - padding, area.column, 1 + 2 * padding, area.columns,
+                spot_key("e"));
 }
 
 static void draw_question_field(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    ui_fill_panel(canvas, area, STYLE_SURFACE, false);
+    const int padding = get_row_padding(model, canvas);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, padding);
     if (model->asking == &question_field) {
         text_field_draw(canvas, area, &model->field);
         return;
     }
-    struct ui_button paste = {PASTE_KEY, .label = tr(model->language, "Paste", "붙여 넣기")};
+    struct ui_button paste = {PASTE_KEY, .label = tr(model->language, "Paste", "붙여 넣기"),
+                              .padded = padding};
     area.columns -= ui_button_width(canvas, &paste);
     ui_text(canvas, area.row, area.column + 1, area.column + area.columns, STYLE_TEXT,
             UI_FIT(area.columns - 2,
                    tr(model->language, "Press " UI_YOU("/") " to type a question, or paste several",
                       UI_YOU("/") "를 누르고 질문을 입력하거나 여러 개를 붙여 넣으세요"),
                    tr(model->language, UI_YOU("/") " type a question", UI_YOU("/") " 질문 입력")));
-    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("/"));
+    canvas_spot(canvas, area.row - padding, area.column, 1 + 2 * padding, area.columns,
+                spot_key("/"));
     ui_button(canvas, area.row, area.column + area.columns, &paste);
 }
 
@@ -116,12 +132,13 @@ static bool has_asked_questions(const struct agenda *agenda)
 static void draw_lessons(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct agenda *agenda = shown_agenda(model);
+    const int padding = get_row_padding(model, canvas), step = 1 + canvas->large + 2 * padding;
     int end = area.column + area.columns;
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
         const struct lesson *lesson = meeting_lesson(model, agenda->lessons[i]);
         char title[HEADLINE_BYTES] = "";
         append_run_title(&TEXT(title), model, i);
-        int row = area.row + (int)i * (1 + canvas->large);
+        int row = area.row + padding + (int)i * step;
         char plan[64], headline[HEADLINE_BYTES];
         struct text text = TEXT_CLEARED(plan);
         if (agenda_count_answers(agenda, i) > 1)
@@ -139,11 +156,11 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
             ui_text_ellipsis(canvas, row + 1, area.column + 3, end, STYLE_MUTED,
                              headline_of(model, lesson, i, headline));
         if (!meeting_is_unfinished(model))
-            canvas_spot(canvas, row, area.column, 1 + canvas->large, area.columns,
+            canvas_spot(canvas, row - padding, area.column, step, area.columns,
                         spot_key((const char[]){(char)('1' + i), 0}));
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
-        int row = area.row + (int)agenda->lesson_count * (1 + canvas->large) + (int)i;
+        int row = area.row + (int)agenda->lesson_count * step + (int)i;
         int tag_column =
             ui_right(canvas, row, end, STYLE_MUTED, tr(model->language, "discuss", "토론"));
         ui_printf(canvas, row, area.column, end, STYLE_MUTED, "%u", agenda->lesson_count + i + 1);
@@ -163,11 +180,11 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
                                 .label = tr(model->language, "Start the meeting", "모임 시작"),
                                 .primary = true,
                                 .disabled = agenda_is_empty(shown_agenda(model)),
-                                .padded = canvas->large};
+                                .padded = canvas->large || canvas->phone};
     struct ui_button secondary = {.key = "y",
                                   .label = tr(model->language, "Copy a link", "링크 복사"),
                                   .disabled = !shown_agenda(model)->lesson_count,
-                                  .padded = canvas->large};
+                                  .padded = canvas->large || canvas->phone};
     if (model->asking == &names_field || model->asking == &question_field) {
         primary.label = model->asking == &names_field
                             ? tr(model->language, "Use these names", "이름 적용")
@@ -187,7 +204,7 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
  * border. */
 static void draw_picker_keys(const struct model *model, struct canvas *canvas, struct rect inside)
 {
-    int row = inside.row + inside.rows - (canvas->phone ? 3 : 0);
+    int row = inside.row + inside.rows - (canvas->phone ? TAP_ROWS + 2 : 0);
     int column = inside.column - 1 + !canvas->large * !canvas->phone;
     int end = ui_text(canvas, row, column, 0, STYLE_TEXT,
                       tr(model->language, " " UI_YOU("p") " plan by chapter ",
@@ -225,14 +242,16 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     bool unfinished = meeting_is_unfinished(model);
     char tag[80];
     describe_progress(&TEXT(tag), model);
-    int list_rows = ui_max(canvas->large ? 6 : 3, (int)count + canvas->large * lesson_count);
-    int field_rows = unfinished ? 0 : 1 + canvas->large;
+    const int padding = get_row_padding(model, canvas);
+    int list_rows =
+        ui_max(canvas->large ? 6 : 3, (int)count + (canvas->large + 2 * padding) * lesson_count);
+    int field_rows = unfinished ? 0 : 1 + canvas->large + 2 * padding;
     bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;
     area.rows = field_rows + list_rows + 3 + canvas->large;
     /* Whole questions need the card's width, so they go below the participants. */
     bool is_stacked = canvas->phone || has_asked_questions(shown_agenda(model));
     if (canvas->phone)
-        area.rows += 3 + 2 * offers_chapters;
+        area.rows += 4 + padding + TAP_ROWS * offers_chapters;
     else if (is_stacked)
         area.rows += 3 + 2 * canvas->large;
     const char *legend = agenda_has_summary(model) && !model->asking
@@ -253,7 +272,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
                     spot_key("r"));
     if (offers_chapters)
         draw_picker_keys(model, canvas, inner);
-    int top = inner.row + canvas->large,
+    int top = inner.row + canvas->large + padding,
         left = canvas->large ? inner.columns / 2 - 2 : inner.columns / 2;
     if (field_rows)
         draw_question_field(model, canvas, (struct rect){top, inner.column, 1, inner.columns});
@@ -264,7 +283,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
         lessons = (struct rect){top + 2, inner.column, list_rows, inner.columns};
     draw_participants(model, canvas, participants);
     draw_lessons(model, canvas, lessons);
-    int button_row = inner.row + inner.rows - 1 - canvas->large;
+    int button_row = inner.row + inner.rows - 1 - (canvas->large || canvas->phone);
     if (canvas->large && !is_stacked)
         button_row = top + 4;
     draw_buttons(model, canvas, button_row, inner.column);

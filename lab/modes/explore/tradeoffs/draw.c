@@ -227,11 +227,12 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     const struct explore *explore = explore_get_state(model);
     char styled[EXPLORE_TEXT_BYTES] = "";
     struct canvas content;
-    struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
-                                        .canvas = &content,
-                                        .opening = opening,
-                                        .typed_text =
-                                            tradeoffs_is_editing(model) ? model->field.text : NULL};
+    struct tradeoffs_drawing drawing = {
+        .view = &explore->tradeoffs,
+        .canvas = &content,
+        .opening = opening,
+        .is_tall_phone = canvas->phone && canvas->rows >= SHORT_PHONE_ROWS,
+        .typed_text = tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = button_row_get_area_in(canvas, body);
     buttons.row += buttons.rows / 2;
     buttons.rows = 1;

@@ -4,7 +4,7 @@
 
 #define LIST_INDENT   3
 #define ARROW_COLUMNS 2
-#define MIN_TAP_ROWS  2 /* A finger cannot hit a single row. */
+#define MIN_TAP_ROWS  2 /* A short phone has no room for TAP_ROWS. */
 
 static int draw_list_text(struct canvas *canvas, int row, int column, int end, enum style style,
                           const char *text)
@@ -28,7 +28,10 @@ static int draw_column_heading(const struct tradeoffs_drawing *drawing)
                               table->columns[column].measure.label.in[drawing->report.language]);
     ui_right(canvas, top, canvas->columns - 1, STYLE_TEXT, position);
     ui_rule(canvas, top + rows, 0, canvas->columns);
-    canvas_spot(canvas, top, 0, rows + 1, canvas->columns,
+    /* A finger needs three rows, so the target includes the text above the heading. */
+    const int above = canvas->phone && rows + 1 < TAP_ROWS &&
+                      canvas_spot_at(canvas, top - 1, 1).kind == SPOT_NONE;
+    canvas_spot(canvas, top - above, 0, above + rows + 1, canvas->columns,
                 (struct spot){SPOT_ITEM, EXPLORE_NEXT_COLUMN});
     return top + rows + 1;
 }
@@ -95,6 +98,8 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
             ? figure_row + 1
             : figure_row;
     int rows = ui_max(canvas->phone ? MIN_TAP_ROWS : 1, (note ? note_row : figure_row) + 1 - top);
+    if (drawing->is_tall_phone)
+        rows = ui_max(rows, TAP_ROWS);
     if (is_selected) {
         ui_fill_panel(canvas, (struct rect){top, 0, rows, canvas->columns}, STYLE_SURFACE, false);
         drawing->cursor_end = top + rows;

@@ -93,8 +93,9 @@ struct tradeoffs_drawing {
     int top;         /* The table's first row. */
     bool is_dense;   /* There is no blank row within the table or above its note. */
     bool is_compact; /* The screen has no rows to spare. */
-    bool has_tag;    /* The recommended row had room for its tag. */
-    int cursor_end;  /* The row after the selected option. */
+    bool is_tall_phone;
+    bool has_tag;   /* The recommended row had room for its tag. */
+    int cursor_end; /* The row after the selected option. */
 };
 
 /* Each returns the row after what it has drawn. The grid returns 0 and draws nothing if it is too
