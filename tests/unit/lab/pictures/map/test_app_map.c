@@ -39,7 +39,7 @@ static void redraw(void)
     static struct frame_context frame;
     frame_context_init(&frame, &lab->model);
     struct system_caption caption = caption_of_system(&frame, 0, 114, true);
-    const char *command = suggestion_choose(&frame).command;
+    const char *command = suggestion_choose(&frame, false).command;
     ui_unstyled(screen, sizeof screen,
                 frame_context_print(&frame, "%s\n%s\n%s\n", caption.headline, caption.detail,
                                     command ? command : ""));
