@@ -11,7 +11,7 @@
 #include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/records.h"
 
-#define MAX_PADDED_DISCUSSIONS 3
+#define MIN_PHONE_LIST_ROWS 9 /* A heading, one lesson and the buttons that turn the page. */
 
 static const struct agenda *shown_agenda(const struct model *model)
 {
@@ -23,9 +23,8 @@ static const struct agenda *shown_agenda(const struct model *model)
  * tall phone has the room, and only for a few questions. */
 static int get_row_padding(const struct model *model, const struct canvas *canvas)
 {
-    const struct agenda *agenda = shown_agenda(model);
-    return canvas->phone && canvas->rows >= SHORT_PHONE_ROWS &&
-           agenda->discussions.count <= MAX_PADDED_DISCUSSIONS;
+    return canvas->phone &&
+           canvas->rows - (int)shown_agenda(model)->discussions.count >= SHORT_PHONE_ROWS;
 }
 
 /* The list of names takes two rows. */
@@ -323,5 +322,6 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
     if (picker_draw(model, canvas))
         return;
     int top = draw_card(model, canvas, body) + canvas->large;
-    lesson_list_draw(model, canvas, top, body.row + body.rows - canvas->large, &list);
+    if (!canvas->phone || body.row + body.rows - top >= MIN_PHONE_LIST_ROWS)
+        lesson_list_draw(model, canvas, top, body.row + body.rows - canvas->large, &list);
 }
