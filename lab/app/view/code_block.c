@@ -166,7 +166,7 @@ void code_block_copy(struct model *model, unsigned number, const char *code)
     host_copy(code);
     if (number)
         text_printf(&TEXT(copied),
-                    tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다."), number);
+                    tr(model->language, "Copied item %u.", "%u번 항목을 복사했습니다."), number);
     else
         text_add(&TEXT(copied), tr(model->language, "Copied.", "복사했습니다."));
     model_tell(model, "%s%s", copied,

@@ -16,7 +16,6 @@
 #include "lab/modes/home/topics.h"
 
 enum {
-    STEPS_FROM_GUESS = 5,
     TEASER_COLUMNS = 40,
     NARROW_TEASER_COLUMNS = 29,
     TEASER_BYTES = 1024,
@@ -49,16 +48,16 @@ static void add_teaser(struct text *to, const char *teaser)
     console_style_code(to->at); /* Front matter still has its `code` as Markdown. */
 }
 
+/* Names the step as the lesson's header does. */
 static void add_step(struct text *to, const struct model *model, uint32_t index)
 {
-    unsigned step = home_of(model)->step[index];
-    int steps = STEPS_FROM_GUESS + lesson_has_experiment(home_of(model)->lessons[index]);
+    const unsigned step = home_of(model)->step[index];
+    const unsigned first = STEP_PREDICT - lesson_has_experiment(home_of(model)->lessons[index]);
     if (!step)
         text_add(to, tr(model->language, "started", "진행 중"));
-    else if (model->language == LANGUAGE_KO)
-        text_printf(to, "%d단계 중 %u단계", steps, step);
     else
-        text_printf(to, "step %u of %d", step, steps);
+        text_printf(to, tr(model->language, "at \"%s\"", "%s 단계"),
+                    model_say(model, &WORDS_OF_STEP[first + step - 1]));
 }
 
 static bool note_placeholder(void *user, const char *placeholder, struct text *to)

@@ -172,15 +172,11 @@ bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const 
     panel->now_ns = shown->now_ns;
     panel->speed = 0;
     panel->is_playing = trial_is_active(shown);
-    if (trial_has_result(shown) && frame->looks[0]->now_ns + SECOND_NS <= shown->now_ns) {
-        char picture[32], now[32];
-        ui_format_time(picture, sizeof picture, frame->looks[0]->now_ns, model->language);
-        ui_format_time(now, sizeof now, shown->now_ns, model->language);
-        panel->clock = frame_context_print(
-            frame, tr(model->language, "picture at %s", "%s 시점의 그림"), picture);
-        if (model->columns >= CANVAS_PHONE_COLUMNS)
-            panel->clock = frame_context_print(
-                frame, tr(model->language, "%s · now %s", "%s · 현재 %s"), panel->clock, now);
-    }
+    if (!trial_has_result(shown) || frame->looks[0]->now_ns + SECOND_NS > shown->now_ns)
+        return true;
+
+    panel->clock = tr(model->language, "picture of the worst moment", "그림은 최악의 순간");
+    if (model->columns < CANVAS_PHONE_COLUMNS)
+        panel->clock = tr(model->language, "worst moment", "최악의 순간");
     return true;
 }

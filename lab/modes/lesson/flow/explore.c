@@ -69,7 +69,16 @@ bool flow_open_explore_step(struct model *model, struct text *why)
     if (flow_of(model)->group || !home_of(model)->done[flow_lesson_index(model)])
         explore_hide(&options, options.tour ? &options.tour->deferred : &experiment->deferred);
     explore_open(model, experiment, &options);
+    flow_of(model)->has_shown_tour = true;
     return true;
+}
+
+const char *flow_get_departures(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (!flow->has_shown_tour)
+        return "";
+    return lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, model->language);
 }
 
 static void go_past_tradeoffs(struct model *model)

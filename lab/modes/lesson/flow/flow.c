@@ -100,7 +100,11 @@ static void resume_attempt(struct model *model, bool is_on_path)
         flow->covered = find_covered_acts(model);
     if (step == STEP_PREDICT)
         flow_skip_covered_act(model);
-    flow_resume(model, step);
+
+    if (step == STEP_EXPLAIN)
+        flow_step_after_run(model, step);
+    else
+        flow_resume(model, step);
 }
 
 static void open_attempt(struct model *model, uint32_t index, const struct flow_group *group,

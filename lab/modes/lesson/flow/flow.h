@@ -140,6 +140,9 @@ bool flow_has_explore_step(
     const struct model *model); /* Reviews and a meeting's guests have none. */
 /* Opens the lesson's experiment, or returns false with the reason in `why`. */
 bool flow_open_explore_step(struct model *model, struct text *why);
+/* Returns the act's line "Changed: ...". It compares with Try it, so it is "" if that was skipped.
+ */
+const char *flow_get_departures(const struct model *model);
 /* Opens the table with which At work begins, and returns false if the lesson has none. */
 bool flow_open_tradeoffs(struct model *model);
 /* Returns whether that table follows Fix. It reads the experiment, so keep the result. */

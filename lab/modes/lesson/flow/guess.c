@@ -329,9 +329,13 @@ uint32_t flow_score(const struct model *model, uint32_t *guessed)
     *guessed = 0;
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         const struct guess *guess = &flow_of(model)->guesses[i][0];
-        enum verdict verdict = guess->locked ? flow_judge(model, i, guess->number) : VERDICT_NONE;
-        *guessed += verdict != VERDICT_NONE;
-        correct_count += verdict == VERDICT_RIGHT;
+        struct value answer = flow_of(model)->counted[i];
+        if (!guess->locked ||
+            !(flow_of(model)->counted_known[i] || save_find_answer(model, i, &answer)))
+            continue;
+
+        ++*guessed;
+        correct_count += lesson_right(flow_question_at(model, i), &answer, guess->number);
     }
     return correct_count;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/app/open/save_warning.h"
+#include "lab/course/lesson/run.h"
 #include "lab/course/lesson/wording.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/course/path/home.h"
@@ -276,7 +277,7 @@ static enum lesson_step get_first_step(const struct model *model)
     return flow_has_explore_step(model) ? STEP_TRY : STEP_PREDICT;
 }
 
-/* Why needs the run, so that is watched again. */
+/* A meeting watches the run again, and so does --plain, because Why refers to its output. */
 static enum lesson_step step_to_resume(const struct model *model)
 {
     uint32_t step = flow_of(model)->attempt.step;
@@ -284,6 +285,9 @@ static enum lesson_step step_to_resume(const struct model *model)
         return get_first_step(model);
     if (flow_open_question(model))
         return STEP_PREDICT;
+    if (step == STEP_EXPLAIN && !flow_of(model)->attempt.meeting_ms && !flow_of(model)->group &&
+        model->slices)
+        return STEP_EXPLAIN;
     return step <= STEP_EXPLAIN ? STEP_WATCH : step == STEP_VARY ? STEP_VARY : STEP_WORK;
 }
 
@@ -339,20 +343,33 @@ static void save_wording(struct model *model, const char *question)
         wording_store(model->progress, &flow->attempt, flow->lesson, question, wall_ms(model));
 }
 
-/* A learner can continue a meeting's attempt alone, perhaps after the lesson has changed. */
-static bool is_result_of_past_meeting(const struct model *model, const char *question)
+bool save_find_answer(const struct model *model, uint32_t index, struct value *answer)
 {
     const struct flow *flow = flow_of(model);
-    if (flow->group || !flow->attempt.meeting_ms)
+    const struct question *question = flow_question_at(model, index);
+    struct saved_counted results[QUESTIONS_MAX];
+    int64_t scale;
+    if (!model->progress || flow->mode != FLOW_LESSON)
         return false;
 
-    struct saved_counted results[QUESTIONS_MAX];
-    uint32_t count = progress_counts(model->progress, flow->attempt.lesson,
-                                     flow->attempt.started_ms, results, QUESTIONS_MAX);
-    for (uint32_t i = 0; i < count && i < QUESTIONS_MAX; i++)
-        if (strcmp(results[i].question, question) == 0)
-            return true;
+    const uint32_t count = progress_counts(model->progress, flow->attempt.lesson,
+                                           flow->attempt.started_ms, results, QUESTIONS_MAX);
+    for (uint32_t i = 0; i < count && i < QUESTIONS_MAX; i++) {
+        if (strcmp(results[i].question, question->name) != 0)
+            continue;
+        *answer =
+            (struct value){.number = results[i].number, .unit = lesson_unit(question, &scale)};
+        return true;
+    }
     return false;
+}
+
+/* A learner can continue a meeting's attempt alone, perhaps after the lesson has changed. */
+static bool is_result_of_past_meeting(const struct model *model, uint32_t index)
+{
+    const struct flow *flow = flow_of(model);
+    return !flow->group && flow->attempt.meeting_ms &&
+           save_find_answer(model, index, &(struct value){0});
 }
 
 void save_guess(struct model *model, uint32_t person)
@@ -386,7 +403,7 @@ void save_counted(struct model *model)
         struct saved_counted counted = {.started_ms = flow->attempt.started_ms,
                                         .choice = question->form == QUESTION_CHOICE,
                                         .number = flow->counted[i].number};
-        if (!flow->counted_known[i] || is_result_of_past_meeting(model, question->name))
+        if (!flow->counted_known[i] || is_result_of_past_meeting(model, i))
             continue;
         snprintf(counted.lesson, sizeof counted.lesson, "%s", flow->attempt.lesson);
         snprintf(counted.question, sizeof counted.question, "%s", question->name);

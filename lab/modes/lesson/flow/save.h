@@ -20,6 +20,8 @@ void save_step(struct model *model); /* a step or a change further */
 void save_guess(struct model *model,
                 uint32_t person); /* of the question that is asked, locked now */
 void save_counted(struct model *model);
+/* Reads the answer that an earlier visit of this attempt has stored for a question. */
+bool save_find_answer(const struct model *model, uint32_t index, struct value *answer);
 void save_reflection(struct model *model, const char *words); /* Only --plain asks for one. */
 void save_done(struct model *model);
 

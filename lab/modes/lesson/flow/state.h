@@ -79,6 +79,7 @@ struct flow {
     enum lesson_step resumed; /* The step of the stored attempt; STEP_BRIEF for a new one. */
     bool completed;           /* The At work step was reached, so the attempt is closed. */
     bool is_past_tradeoffs;   /* The At work step has moved past its trade-off table. */
+    bool has_shown_tour;      /* Try it has been opened since the lesson was. */
     bool is_on_path;          /* The lesson skips a tour or an answer that the learner has seen. */
     char try_command[LINE_BYTES]; /* In --plain, the command that switched from Explore to Try. */
     bool explore_is_broken; /* The experiment cannot be read, so the lesson starts at Guess. */

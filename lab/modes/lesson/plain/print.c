@@ -80,10 +80,7 @@ void plain_append_code(struct text *out, const struct model *model)
 
 static void print_departures(const struct model *model)
 {
-    if (flow_of(model)->mode == FLOW_REVIEW)
-        return;
-    const char *changed = lesson_get_departures(flow_of(model)->lesson, STEP_PREDICT,
-                                                flow_part(model, STEP_PREDICT), model->language);
+    const char *changed = flow_get_departures(model);
     if (changed[0])
         puts(changed);
 }

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/app/view/picture.h"
-#include "lab/course/experiment/topic_lesson.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/flow/flow.h"
@@ -323,12 +322,7 @@ static uint32_t hint_count(const struct model *model)
 
 static const char *format_facts_and_departures(struct frame_context *context)
 {
-    const struct flow *flow = flow_of(context->model);
-    const char *facts = frame_facts(context);
-    if (flow->mode == FLOW_REVIEW || lesson_is_topic(flow->lesson))
-        return facts;
-    const char *changed =
-        lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, context->model->language);
+    const char *facts = frame_facts(context), *changed = flow_get_departures(context->model);
     return changed[0] ? frame_context_print(context, "%s\n" UI_MUTED("%s"), facts, changed) : facts;
 }
 

@@ -8,8 +8,7 @@
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/lesson/flow/flow.h"
 
-#define STEP_TABS            6
-#define PHONE_HEADER_MARGINS 6 /* The back arrow, both edges and a gap. */
+#define STEP_TABS 3
 
 static bool can_go_forward(const struct model *model)
 {
@@ -53,48 +52,59 @@ static void draw_asked_question(const struct model *model, struct canvas *canvas
         ui_text(canvas, row, column, end, STYLE_TEXT, " ");
 }
 
+/* Guess, Watch and Why repeat for each act, so a step's neighbor may belong to another act. */
+static enum lesson_step get_adjacent_step(const struct model *model, enum lesson_step step, int by)
+{
+    if (by < 0 && step == STEP_PREDICT && flow_act_before(model) != NO_ACT)
+        return STEP_EXPLAIN;
+    if (by > 0 && step == STEP_EXPLAIN && flow_act_after(model) != NO_ACT)
+        return STEP_PREDICT;
+    return (enum lesson_step)((int)step + by);
+}
+
+/* The header names only the present step and the two that a click on it can reach. */
+static void add_step_tabs(struct page_header *header, struct page_tab tabs[STEP_TABS],
+                          const struct model *model)
+{
+    enum lesson_step step = flow_of(model)->step;
+    if (step < STEP_PREDICT)
+        step = STEP_TRY;
+
+    if (flow_has_previous(model))
+        tabs[header->tab_count++] = (struct page_tab){
+            model_say(model, &WORDS_OF_STEP[get_adjacent_step(model, step, -1)]), "["};
+
+    header->current = header->tab_count;
+    tabs[header->tab_count++] = (struct page_tab){model_say(model, &WORDS_OF_STEP[step]), NULL};
+    if (step == STEP_WORK && explore_is_shown(model))
+        tabs[header->current].label = tr(model->language, "Answer", "답변");
+
+    if (step < STEP_WORK)
+        tabs[header->tab_count++] =
+            (struct page_tab){model_say(model, &WORDS_OF_STEP[get_adjacent_step(model, step, 1)]),
+                              can_go_forward(model) ? "]" : NULL};
+}
+
 struct rect lesson_header(const struct model *model, struct canvas *canvas)
 {
     const struct flow *flow = flow_of(model);
     enum language language = model->language;
     struct page_tab tabs[STEP_TABS];
     char note[48] = "";
-    char position[64] = "";
-    int first = flow_has_explore_step(model) ? STEP_TRY : STEP_PREDICT,
-        count = STEP_WORK + 1 - first;
-    int current = ui_max(0, (int)flow->step - first);
-    for (int i = 0; i < count; i++)
-        tabs[i] = (struct page_tab){WORDS_OF_STEP[first + i].in[language],
-                                    i == current - 1                            ? "["
-                                    : i == current + 1 && can_go_forward(model) ? "]"
-                                                                                : NULL};
     if (flow_question_count(model) > 1 && flow->step >= STEP_PREDICT && flow->step < STEP_VARY)
-        add_question_note(&TEXT(note), model, canvas->large);
-    if (flow->step < STEP_PREDICT && !canvas->phone)
-        explore_append_tour_progress(&TEXT(note), explore_get_state(model), false, language);
-    if (flow->step == STEP_WORK && explore_is_shown(model))
-        tabs[current].label = tr(language, "Answer", "답변");
-    struct page_header header = {.title = flow_text(model)->title,
-                                 .note = note,
-                                 .tabs = tabs,
-                                 .tab_count = count,
-                                 .current = current,
-                                 .has_steps = true};
-    /* Explore is dense, so a small screen names only the current step. */
-    if (flow->step < STEP_PREDICT && flow_has_explore_step(model) && !canvas->large) {
-        text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
-        /* On a phone, a long title needs the whole row. */
-        int free_columns = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
-        header =
-            (struct page_header){.title = header.title,
-                                 .note = note,
-                                 .right = ui_width(position) <= free_columns ? position : NULL};
-    }
+        add_question_note(&TEXT(note), model, !canvas->phone);
+    if (flow->step < STEP_PREDICT)
+        explore_append_tour_progress(&TEXT(note), explore_get_state(model), canvas->phone,
+                                     language);
+
+    struct page_header header = {
+        .title = flow_text(model)->title, .note = note, .tabs = tabs, .has_steps = true};
+    add_step_tabs(&header, tabs, model);
     if (flow->mode == FLOW_REVIEW)
         header =
             (struct page_header){.title = header.title, .right = tr(language, "Review", "복습")};
     if (flow->mode == FLOW_REFERENCE)
-        header = (struct page_header){.title = header.title, .right = tabs[current].label};
+        header = (struct page_header){.title = header.title, .right = tabs[header.current].label};
     if (flow->group && flow->group->header)
         flow->group->header(model, &header);
 

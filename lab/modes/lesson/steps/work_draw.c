@@ -150,7 +150,7 @@ static void add_code_blocks(struct column *column)
     if (!work_block(column->model, 1))
         return;
 
-    add_heading(column, "Other blocks", "다른 블록");
+    add_heading(column, "More to copy", "더 복사할 내용");
     for (uint32_t i = 0; work_block(column->model, i); i++)
         if (i != open)
             add_block_title(column, i);
@@ -277,11 +277,9 @@ static void add_summary(struct text *to, const struct model *model, bool with_re
                     UI_GOOD_BOLD("✓ 강의를 마쳤습니다.")));
     if (guessed == 1 && correct)
         text_add(to, tr(model->language, " Your guess was right.", " 예측을 맞혔습니다."));
-    else if (guessed == 1 && model->language == LANGUAGE_EN)
-        text_add(to, " You answered 0 of 1 question correctly.");
-    else if (guessed && model->language == LANGUAGE_KO)
+    else if (guessed > 1 && model->language == LANGUAGE_KO)
         text_printf(to, " 예측 %u개 중 %u개를 맞혔습니다.", guessed, correct);
-    else if (guessed)
+    else if (guessed > 1)
         text_printf(to, " You answered %u of %u questions correctly.", correct, guessed);
     if (!with_review || !flow_text(model)->review_count || !model->wall_ms ||
         !progress_standing(model->progress, flow_of(model)->lesson->id, &progress) ||

@@ -123,7 +123,7 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     assert_shows(lab, "Enter  Play it again");
     page_resize(lab, 80, 24);
     home->cursor = 2;
-    assert_shows(lab, "step 4 of 6");
+    assert_shows(lab, "at \"Why\"");
     home->cursor = 0;
     assert_shows(lab, "review due");
     type(lab, "jjj");
