@@ -21,7 +21,7 @@
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/meeting/meeting.h"
 #include "lab/modes/lesson/plain/lines.h"
-#include "lab/modes/lesson/steps/card.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/lesson/steps/work.h"
 #include "lab/tui/term/host.h"
 

@@ -8,7 +8,7 @@ import {onState, state} from './state.js';
 import {grid, isTouchDevice, onFit, terminal} from './terminal.js';
 
 const MIN_HEIGHT_PIXELS = 44;
-const NUMBER_ROWS = 3; // The lab echoes a number in large digits, which must not show around the input.
+const NUMBER_ROWS = 3; // A number's field is padded to this height, and must not show around the input.
 const MIN_WIDTH_PIXELS = 280;
 const HEADER_ROWS = 2;
 const WIDE_COLUMNS = 80;

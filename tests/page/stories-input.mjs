@@ -50,7 +50,7 @@ export default {
     assert.ok(columns >= 40 && columns * width <= 360 && height >= 15);
     await compose4Man(tab);
     await tapWords(tab, KOREAN_QUESTION.button);
-    await tab.shows(/예측 40,000[^]*해설 보기/);
+    await tab.shows(/(내 예측|정답입니다): 40,000[^]*해설 보기/);
   },
 
   async 'input: a number field has only its input and unit, and stays above the keyboard'({open, profile}) {
@@ -89,7 +89,7 @@ export default {
     await mouse.move(...button);
     assert.equal(await tab.page.evaluate(([x, y]) => getComputedStyle(document.elementFromPoint(x, y)).cursor, button), 'pointer');
     await mouse.click(...button);
-    assert.match(await tab.shows('See why'), /You guessed 40,000 /);
+    assert.match(await tab.shows('See why'), /(Your guess|You guessed right): 40,000 /);
     await tab.press('Enter', 'More detail');
     await tab.press('Tab');
     assert.equal(await tab.page.locator('textarea:focus').count(), 0);

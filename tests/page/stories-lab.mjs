@@ -18,7 +18,7 @@ export async function guess(tab, words) {
 }
 
 /** Matches the result of a right guess. */
-export const rightGuess = answer => new RegExp(`Right +You guessed ${answer.toLocaleString('en-US')} `);
+export const rightGuess = answer => new RegExp(`You guessed right: ${answer.toLocaleString('en-US')} `);
 
 /** Answers every question of the open lesson correctly, and stops at the last Why. */
 export async function answerAll(tab, {questions}) {
@@ -32,7 +32,8 @@ export async function answerAll(tab, {questions}) {
 
 /** Tries the lesson's solution in Fix, and waits until its row has passed. */
 export async function solve(tab, {solution}) {
-  await tab.press(solution.key, new RegExp(`^ +${solution.key} .* ✓`, 'm'));
+  await tab.press(solution.key, 'Try this fix');
+  await tab.press('Enter', new RegExp(`^ +${solution.key} .* ✓`, 'm'));
   await tab.shows(/✓ Best[^]*Next: (Answer|At work)/);
 }
 

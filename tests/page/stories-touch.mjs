@@ -40,7 +40,7 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
     await (question.choice ? tap(tab, question.choice) : typeNumber(tab, `${question.answer}`));
     await tapMainButton(question.button);
     await checkMainButton('Skip to the result', 'See why'); // On a busy machine, the run may already have ended.
-    assert.match(await tab.shows('See why'), question.choice ? /Right / : rightGuess(question.answer));
+    assert.match(await tab.shows('See why'), question.choice ? /You guessed right/ : rightGuess(question.answer));
     await tapMainButton('See why');
     await tapMainButton(index + 1 < questions.length ? 'Next question' : 'Fix it');
   }
@@ -51,7 +51,7 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
   await tab.waitForState(({address}) => address.includes('step=work'));
   if ((await readState(tab)).experiment) await tapMainButton('Next: At work'); // The lesson's answer comes first.
   await tab.shows('Lesson complete');
-  await checkMainButton('Next lesson');
+  await checkMainButton('Next lesson', 'Drill');
   await tab.page.tap('#more');
   assert.match(await tab.exported(), new RegExp(`^done lesson="${folder}"`, 'm'));
 }

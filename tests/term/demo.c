@@ -29,7 +29,7 @@ static void draw_parts(struct demo *demo)
     canvas_write(canvas, 6, 1, 0, STYLE_TEXT, "└──────────────────┘");
     canvas_write(canvas, 5, 3, 0, STYLE_GOOD, "켜짐");
     canvas_write(canvas, 5, 8, 0, STYLE_BAD, "꺼짐");
-    canvas_digits(canvas, 4, 24, STYLE_STRONG, "42,298", false);
+    canvas_digits(canvas, 4, 24, STYLE_STRONG, "42,298");
     canvas_write(canvas, 10, 1, 0, STYLE_TEXT, "███████████████░░░░░░░░░xxxxxx");
     int after = canvas_print(canvas, 11, 1, 0, STYLE_YOU, "> %s", demo->field);
     if (demo->field_open) {

@@ -40,7 +40,7 @@ static void no_click_types_into_the_prompt(void **state)
     struct vt *vt = lab_open("en", LESSON("01-plug"), NULL);
     vt_send(vt, "]:ab");
     vt_wait_for(vt, ": ab");
-    vt_click_on(vt, "Pull the plug");
+    vt_click_on(vt, "Try it"); /* The prompt covers the buttons, but not the header's keys. */
     vt_send(vt, "c");
     vt_wait_for(vt, ": abc");
     interrupt_lab(vt);
@@ -93,7 +93,7 @@ static void a_choice_can_be_clicked(void **state)
     struct vt *vt = lab_open("en", LESSON("06-slots"), NULL);
     vt_send(vt, "]");
     vt_wait_for(vt, "Enter  Choose");
-    vt_click_on(vt, " 2  ");
+    vt_click_on(vt, " 2 ");
     vt_wait_for(vt, "▌");
     vt_wait_for(vt, "Kill n2");
     interrupt_lab(vt);

@@ -61,15 +61,29 @@ static int question_box_draw_answer(const struct model *model, struct canvas *ca
     return 1 + TAP_ROWS;
 }
 
+static void question_box_append_caption(struct text *to, const struct question_box *box)
+{
+    if (box->facts && box->facts[0])
+        text_printf(to, "%s\n", box->facts);
+    text_printf(to, UI_STRONG("%s"), box->question);
+}
+
+int question_box_measure_text(const struct model *model, const struct canvas *canvas, int columns,
+                              const struct question_box *box)
+{
+    char caption[QUESTION_CAPTION_BYTES] = "";
+    question_box_append_caption(&TEXT(caption), box);
+    return ui_paragraph_rows(columns, caption) +
+           question_box_measure_answer(model, canvas, columns, box, false) + box->extra_rows +
+           ui_paragraph_rows(columns - 1, box->note);
+}
+
 struct question_areas question_box_draw(const struct model *model, struct canvas *canvas,
                                         struct rect body, const struct question_box *box)
 {
     assert(box->question && !(box->choices && box->field));
     char caption[QUESTION_CAPTION_BYTES] = "";
-    struct text text = TEXT(caption);
-    if (box->facts && box->facts[0])
-        text_printf(&text, "%s\n", box->facts);
-    text_printf(&text, UI_STRONG("%s"), box->question);
+    question_box_append_caption(&TEXT(caption), box);
 
     const int note_rows = ui_paragraph_rows(body.columns - 1, box->note);
     const int below = box->extra_rows + note_rows;

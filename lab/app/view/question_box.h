@@ -39,6 +39,9 @@ struct question_areas {
 /* `body` is the area below the header. The box leaves the row of buttons free. */
 struct question_areas question_box_draw(const struct model *model, struct canvas *canvas,
                                         struct rect body, const struct question_box *box);
+/* Returns the least height of everything but the picture. */
+int question_box_measure_text(const struct model *model, const struct canvas *canvas, int columns,
+                              const struct question_box *box);
 /* Returns the label of the main button: "Choose an answer" or "Submit and watch". */
 const char *question_box_get_button_label(bool has_guess, enum language language);
 

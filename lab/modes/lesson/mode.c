@@ -58,8 +58,10 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
             flow_step(model, STEP_TRY);
         return;
     }
-    if (flow->step == STEP_TRY) /* Explore is optional, so a link may skip it. */
+    if (flow->step == STEP_TRY) { /* Explore is optional, so a link may skip it. */
+        flow->has_shown_tour = false;
         flow_step(model, STEP_PREDICT);
+    }
     if (step > flow->furthest && step > flow->resumed)
         return;
     if (step <= STEP_EXPLAIN && act != flow->act) {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "lab/app/input/keys.h"
-#include "lab/modes/lesson/steps/card.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/lesson/steps/screen.h"
 #include "lab/modes/meeting/chat.h"
 #include "sim/engine/ascii.h"
@@ -69,18 +69,13 @@ static bool type_digit(struct model *model, const struct key *key)
 {
     model->message[0] = 0;
     rounds_type(model, rounds_field(model), key);
-    card_reveal(model);
+    frame_reveal_end(model);
     return true;
 }
 
 static bool is_number_question(const struct model *model)
 {
     return flow_question(model)->form == QUESTION_NUMBER;
-}
-
-static bool is_option_question(const struct model *model)
-{
-    return !is_number_question(model);
 }
 
 /* After a letter, `n` belongs to a unit such as "min". */
@@ -92,7 +87,6 @@ static bool can_note(const struct model *model)
     return meeting_is_on(model) && !in_unit;
 }
 
-/* A group's card has no room for the Hint button, so the key line lists the key instead. */
 static bool has_hints(const struct model *model)
 {
     return hint_keys[0].here(model);
@@ -111,9 +105,7 @@ static void leave(struct model *model)
 
 const struct action guess_entry_keys[] = {
     {"0-9", ON_LINE, {"type a number", "숫자 입력"}, .act = type_digit, .here = is_number_question},
-    {"1-9", ON_LINE, {"choose", "선택"}, .act = type_digit, .here = is_option_question},
-    {"PgDn", UNLISTED, {"read more", "더 읽기"}, .step = frame_scroll, .by = 1},
-    {"PgUp", UNLISTED, {"back to the start", "처음으로"}, .step = frame_scroll, .by = -1},
+    {.also = question_keys},
     {0}};
 
 /* The command prompt is left out, because it would replace the field. */
@@ -175,6 +167,7 @@ const struct screen group_guess_screen = {.name = "group-guess",
                                           .keys = keys,
                                           .chat = &guesses_reader,
                                           .step = rounds_focus,
+                                          .choices = rounds_get_choices,
                                           .item_clicked = rounds_click_scale,
                                           .row_clicked = focus_clicked,
                                           .open = open_guess,

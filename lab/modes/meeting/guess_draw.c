@@ -1,24 +1,12 @@
-/* Draws Guess for a group: the lesson's card, with one field for each person. */
+/* Draws Guess for a group: the lesson's question, with one field for each person. */
 #include "lab/modes/meeting/guess_rounds.h"
 
-#include <string.h>
-
+#include "lab/app/view/live.h"
 #include "lab/modes/explore/layout.h"
-#include "lab/modes/lesson/steps/card.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/meeting/chat.h"
-#include "lab/pictures/map/map.h"
 
-#define BUTTON_COLUMNS     27 /* The fields keep their width when the button's label changes. */
-#define TALL_FIELD_COLUMNS 26
-#define DIGITS_COLUMNS     16 /* Five large digits and a comma. */
-
-struct fields {
-    int per_row, columns; /* The columns include the gap to the next field. */
-    int rows;             /* The height of one field. */
-    int top;              /* The first row of the fields within the card's control. */
-    bool names_above;     /* A name inside the field would leave no room for large digits. */
-    struct card list; /* Its control is the list of choices above the fields, if there is one. */
-};
+#define GROUP_FIELD_COLUMNS 26 /* This includes the gap to the next field. */
 
 /* Returns the text of a person's field. A choice and marked components are shown as their
  * numbers. */
@@ -38,99 +26,75 @@ static const char *field_text(struct frame_context *frame, uint32_t person)
     return text;
 }
 
-static void draw_field(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                       const struct fields *fields, uint32_t person)
+static struct ui_field make_person_field(struct frame_context *frame, uint32_t person)
 {
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
-    bool focused = person == flow->person && !rounds_are_over(model), is_tall = area.rows > 1;
-    bool is_number = flow_question(model)->form == QUESTION_NUMBER;
-    struct ui_field field = {
-        .text = field_text(frame, person),
-        .name = flow->people > 1 && !fields->names_above ? person_name(model, person) : NULL,
-        .placeholder = !focused    ? NULL
-                       : is_number ? tr(model->language, "Type a number", "숫자 입력")
-                                   : tr(model->language, "Choose", "번호 선택"),
-        .unit = flow->people == 1 ? question_unit(model, flow->question) : NULL,
-        .focused = focused && !model_asks_line(model),
-        .padded = is_tall};
-    ui_field(canvas, area, &field);
-    if (fields->names_above) {
-        ui_fill_panel(canvas, (struct rect){area.row - 1, area.column, 1, area.columns},
-                      STYLE_SURFACE, false);
-        ui_text(canvas, area.row - 1, area.column + 2, 0,
-                focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG, person_name(model, person));
-    }
+    const bool has_turn = person == flow->person && !rounds_are_over(model);
+    struct ui_field field = {.text = field_text(frame, person),
+                             .focused = has_turn && !model_asks_line(model)};
+
     if (flow->people > 1)
-        canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
-                    spot_row((int)person - (int)flow->person));
+        field.name = person_name(model, person);
+    else
+        field.unit = question_unit(model, flow->question);
+    if (has_turn && flow_question(model)->form == QUESTION_NUMBER)
+        field.placeholder = tr(model->language, "Type a number", "숫자 입력");
+    else if (has_turn)
+        field.placeholder = tr(model->language, "Choose", "번호 선택");
+    return field;
 }
 
-static void draw_fields(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                        const void *user)
+static int count_fields_per_row(const struct model *model, const struct canvas *canvas)
 {
-    const struct fields *fields = user;
-    const struct card *list = &fields->list;
-    int participant_count = (int)flow_of(frame->model)->people;
-    if (list->draw_control)
-        list->draw_control(frame, canvas, area, list->user);
-    for (int i = 0; i < participant_count; i++)
-        draw_field(frame, canvas,
-                   (struct rect){area.row + fields->top + i / fields->per_row,
-                                 area.column + i % fields->per_row * fields->columns, fields->rows,
-                                 fields->columns - 1},
-                   fields, (uint32_t)i);
+    const int people = (int)flow_of(model)->people;
+    return canvas->phone ? ui_min(people, 2) : people;
 }
 
-static void add_fields(const struct model *model, const struct canvas *canvas, struct card *card,
-                       struct fields *fields)
+static bool has_guess_scale(const struct model *model)
 {
-    int participant_count = (int)flow_of(model)->people, columns = frame_card_columns(canvas) + 1;
-    int name_columns = 0;
-    bool is_list = card->control == CONTROL_LIST;
-    if (is_list && participant_count == 1)
-        return;
-    *fields = (struct fields){
-        .list = *card, .per_row = canvas->phone ? ui_min(participant_count, 2) : participant_count};
-    for (int i = 0; i < participant_count; i++)
-        name_columns = ui_max(name_columns, ui_width(person_name(model, (uint32_t)i)));
-    fields->rows = !is_list && (canvas->large || participant_count == 1) ? UI_DIGIT_ROWS : 1;
-    int min = fields->rows > 1 ? DIGITS_COLUMNS + 6 : ui_max(2 * name_columns + 3, 14);
-    int beside_button = (columns - 3 - BUTTON_COLUMNS) / participant_count;
-    fields->columns = beside_button >= min && !is_list ? beside_button : columns / fields->per_row;
-    if (!canvas->phone)
-        fields->columns = ui_min(fields->columns, participant_count > 1 ? TALL_FIELD_COLUMNS : 33);
-    card->control = is_list ? CONTROL_LIST : CONTROL_FIELD;
-    fields->names_above = fields->rows > 1 && participant_count > 1 &&
-                          name_columns + DIGITS_COLUMNS + 7 > fields->columns;
-    fields->top = card->control_rows + (is_list ? canvas->large : fields->names_above);
-    card->control_rows =
-        fields->top + fields->rows * ((participant_count + fields->per_row - 1) / fields->per_row);
-    card->control_columns = is_list ? columns - 1 : fields->columns * fields->per_row - 1;
-    card->draw_control = draw_fields;
-    card->user = fields;
+    return flow_question(model)->form == QUESTION_NUMBER &&
+           flow_scale(model, flow_of(model)->question) > 0;
 }
 
-/* Moves the question's last sentence onto the previous line if it fits, to free a row for the
- * instruction. */
-static const char *join_if_fits(struct frame_context *frame, const char *text, int columns)
+/* A blank row separates the fields from what is above them. */
+static int count_field_rows(const struct model *model, const struct canvas *canvas)
 {
-    const char *newline = ui_width(text) < columns ? strchr(text, '\n') : NULL;
-    return newline ? frame_context_print(frame, "%.*s %s", (int)(newline - text), text, newline + 1)
-                   : text;
+    const int per_row = count_fields_per_row(model, canvas);
+    return 1 + ((int)flow_of(model)->people + per_row - 1) / per_row;
+}
+
+static void draw_group_fields(struct frame_context *frame, struct canvas *canvas, struct rect area)
+{
+    const struct model *model = frame->model;
+    const struct flow *flow = flow_of(model);
+    const int per_row = count_fields_per_row(model, canvas);
+    const struct rect fields = live_take_rows(&area, count_field_rows(model, canvas));
+    const int columns = ui_min(GROUP_FIELD_COLUMNS, (fields.columns + 1) / per_row);
+
+    for (int i = 0; i < (int)flow->people; i++) {
+        const struct ui_field field = make_person_field(frame, (uint32_t)i);
+        const struct rect box = {fields.row + 1 + i / per_row,
+                                 fields.column + i % per_row * columns, 1, columns - 1};
+        ui_field(canvas, box, &field);
+        canvas_spot(canvas, box.row, box.column, box.rows, box.columns,
+                    spot_row(i - (int)flow->person));
+    }
+    if (has_guess_scale(model))
+        question_draw_scale(frame, canvas, area);
 }
 
 /* The tour's stop supplies the facts and the picture. */
-static void prepare_topic_card(struct frame_context *frame, const struct model *model,
-                               const struct canvas *canvas, struct card *card)
+static void prepare_topic_page(struct frame_context *frame, const struct model *model,
+                               const struct canvas *canvas, struct question_page *page)
 {
     char caption[2 * EXPLORE_TEXT_BYTES] = "";
     frame_context_init(frame, model);
     frame->unanswered = true;
-    question_card(frame, canvas, card);
-    explore_format_caption(&TEXT(caption), model, canvas, frame_card_columns(canvas));
-    card->frame.caption = frame_context_print(frame, "%s", caption);
-    card->frame.draw_picture = explore_draw_preview;
+
+    explore_format_caption(&TEXT(caption), model, canvas, page_body(canvas).columns);
+    page->facts = frame_context_print(frame, "%s", caption);
+    page->draw_picture = explore_draw_preview;
 }
 
 void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
@@ -138,31 +102,26 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
 {
     static struct frame_context frame; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
-    const char *names[LESSON_MARKS];
-    struct map_marks marks = {.names = names, .cursor = (int)flow->map_cursor};
-    struct fields fields;
-    struct card card;
-    int64_t marked = 0;
-    if (lesson_is_topic(flow->lesson)) {
-        prepare_topic_card(&frame, model, canvas, &card);
-    } else {
+    struct question_page page = {.instruction = instruction, .buttons = {{.label = button}}};
+    struct ui_field field;
+    if (lesson_is_topic(flow->lesson))
+        prepare_topic_page(&frame, model, canvas, &page);
+    else
         flow_stage(&frame, model);
-        question_card(&frame, canvas, &card);
+
+    if (flow->people > 1) {
+        page.heading = tr(model->language, "Your guesses", "우리의 예측");
+        page.extra_rows = count_field_rows(model, canvas);
+        page.extra_rows += QUESTION_SCALE_ROWS * has_guess_scale(model);
+        page.draw_extra = draw_group_fields;
+    } else if (flow_question(model)->form == QUESTION_NUMBER) {
+        field = make_person_field(&frame, 0);
+        page.field = &field;
     }
+
     if (meeting_is_on(model) && !rounds_are_over(model))
-        card.buttons[1] = chat_make_paste_button(model, canvas);
-    if (flow->people > 1)
-        card.lines[0].text = join_if_fits(&frame, card.lines[0].text, frame_card_columns(canvas));
-    card_add_line(&card, (struct card_line){.text = instruction});
-    add_fields(model, canvas, &card, &fields);
-    if (button)
-        card.buttons[0].label = button;
-    if (flow_question(model)->form == QUESTION_MAP && !rounds_are_over(model)) {
-        marks.count = flow_marks(model, flow->question, names);
-        marks.marked = rounds_read(model, flow->person, &marked) ? (uint64_t)marked : 0;
-        card.frame.marks = &marks;
-    }
-    card_draw(&frame, canvas, &card);
+        page.buttons[1] = chat_make_paste_button(model, canvas);
+    question_draw(&frame, canvas, &page);
 }
 
 bool group_guess_compares(const struct model *model)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/run.h"
-#include "lab/modes/lesson/steps/card.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/meeting/storage.h"
 
 bool rounds_in_second(const struct model *model)
@@ -102,38 +102,16 @@ void rounds_open(struct model *model)
         focus(model, first_missing(model));
 }
 
-static void toggle_mark(struct model *model, struct field *field, uint32_t mark)
-{
-    const char *names[LESSON_MARKS];
-    char text[FIELD_BYTES] = "";
-    unsigned count = flow_marks(model, flow_of(model)->question, names);
-    if (mark >= count)
-        return;
-    flow_of(model)->map_cursor = mark;
-    lesson_marks_add(&TEXT(text), names, count,
-                     lesson_marks_among(field->text, names, count) ^ INT64_C(1) << mark);
-    field_set(field, text);
-}
-
-/* A choice is typed as its number or its letter, but the field always holds the letter. */
+/* The list takes the digits and the arrows. A choice can also be typed as its letter. */
 static void type_option(struct model *model, struct field *field, const struct key *key)
 {
     const struct question *question = flow_question(model);
-    bool is_digit = key->letter >= '1' && key->letter <= '9';
-    uint32_t index = is_digit ? key->letter - '1' : (key->letter | 0x20) - 'a';
-    uint32_t *mark = &flow_of(model)->map_cursor;
-    const char *names[LESSON_MARKS];
-    bool is_map = question->form == QUESTION_MAP;
+    const uint32_t index = (key->letter | 0x20) - 'a';
     if (key->code == KEY_CODE_BACKSPACE || key->code == KEY_CODE_DELETE)
         field_clear(field);
-    else if (is_map && (key->code == KEY_CODE_UP || key->code == KEY_CODE_DOWN))
-        *mark = step_within(*mark, key->code == KEY_CODE_UP ? -1 : 1,
-                            flow_marks(model, flow_of(model)->question, names) - 1);
-    else if (key->code != KEY_CODE_TEXT || key->syllable || (key->pasted && !is_digit))
-        return;
-    else if (is_map && (is_digit || key->letter == ' '))
-        toggle_mark(model, field, is_digit ? index : *mark);
-    else if (!is_map && index < LESSON_CHOICES && question->choices[index])
+    else if (key->code == KEY_CODE_TEXT && !key->syllable && !key->pasted &&
+             question->form == QUESTION_CHOICE && index < LESSON_CHOICES &&
+             question->choices[index])
         field_set(field, (const char[]){(char)('a' + index), 0});
 }
 
@@ -152,21 +130,44 @@ static void type_number(struct model *model, struct field *field, const struct k
     field_key(field, key);
 }
 
-void rounds_type(struct model *model, struct field *field, const struct key *key)
+static bool rounds_is_submitted(const struct model *model)
 {
-    if (rounds_are_over(model)) {
+    return rounds_are_over(model) || rounds_guess(model, flow_of(model)->person)->locked;
+}
+
+static void rounds_refuse_change(struct model *model, int unused)
+{
+    (void)unused;
+    if (rounds_are_over(model))
         model_tell(model, "%s",
                    tr(model->language, "The guesses are final.", "예측은 이미 확정되었습니다."));
-    } else if (rounds_guess(model, flow_of(model)->person)->locked) {
+    else
         model_tell(model, "%s",
                    tr(model->language,
                       "Already submitted. You can change your guess after discussion.",
                       "이미 제출한 예측입니다. 토론한 뒤에 바꿀 수 있습니다."));
-    } else if (flow_question(model)->form == QUESTION_NUMBER) {
+}
+
+void rounds_type(struct model *model, struct field *field, const struct key *key)
+{
+    if (rounds_is_submitted(model))
+        rounds_refuse_change(model, 0);
+    else if (flow_question(model)->form == QUESTION_NUMBER)
         type_number(model, field, key);
-    } else {
+    else
         type_option(model, field, key);
-    }
+}
+
+bool rounds_get_choices(const struct model *model, struct choice_list *list)
+{
+    if (!question_get_choices(model, list))
+        return false;
+
+    if (rounds_is_submitted(model) && list->toggle)
+        list->toggle = rounds_refuse_change;
+    else if (rounds_is_submitted(model))
+        list->select = rounds_refuse_change;
+    return true;
 }
 
 void rounds_click_scale(struct model *model, int32_t item)

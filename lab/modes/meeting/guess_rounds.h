@@ -21,6 +21,9 @@ uint32_t rounds_next_missing(const struct model *model);
 
 void rounds_open(struct model *model); /* Begins or resumes the current question. */
 void rounds_type(struct model *model, struct field *field, const struct key *key);
+struct choice_list;
+/* The question's list, which refuses to change a submitted guess. */
+bool rounds_get_choices(const struct model *model, struct choice_list *list);
 void rounds_click_scale(struct model *model, int32_t item);
 void rounds_focus(struct model *model, int delta);
 void rounds_enter(struct model *model);

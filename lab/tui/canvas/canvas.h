@@ -120,13 +120,11 @@ int canvas_width(const char *text);
 typedef void canvas_line(void *user, const char *line);
 int canvas_wrap(const char *text, int width, canvas_line *line, void *user); /* how many lines */
 
-#define CANVAS_DIGIT_ROWS    3
-#define CANVAS_ENLARGED_ROWS 5
+#define CANVAS_DIGIT_ROWS 3
 /* Draws a number of 0-9 , and . in large digits from the top left, and returns the column after it.
  * Any other text, and a number that is too wide for the canvas, is bold text in the middle row. */
-int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number,
-                  bool enlarged);
-int canvas_digits_width(const char *number, bool enlarged); /* 0 if it is not such a number. */
+int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number);
+int canvas_digits_width(const char *number); /* 0 if it is not such a number. */
 
 /* Blanks the cells of a rectangle that are on the canvas, and gives them a background. */
 void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns,

@@ -1,4 +1,4 @@
-/* Large digits, made of dots. A dot is half a cell high, or two cells wide when it is enlarged. */
+/* Large digits, made of dots. A dot is half a cell high. */
 #include "lab/tui/canvas/canvas.h"
 
 #include <stddef.h>
@@ -41,7 +41,7 @@ static int glyph_width(const struct glyph *glyph)
     return (int)strlen(glyph->dots[0]);
 }
 
-int canvas_digits_width(const char *number, bool enlarged)
+int canvas_digits_width(const char *number)
 {
     int width = 0;
     for (; *number; number++) {
@@ -50,7 +50,7 @@ int canvas_digits_width(const char *number, bool enlarged)
             return 0;
         width += glyph_width(glyph) + (width > 0);
     }
-    return enlarged ? 2 * width : width;
+    return width;
 }
 
 static bool has_dot(const struct glyph *glyph, int row, int column)
@@ -58,7 +58,7 @@ static bool has_dot(const struct glyph *glyph, int row, int column)
     return glyph->dots[row] && glyph->dots[row][column] == '#';
 }
 
-static void draw_small(struct canvas *canvas, int row, int column, enum style style,
+static void draw_glyph(struct canvas *canvas, int row, int column, enum style style,
                        const struct glyph *glyph)
 {
     static const char *const halves[2][2] = {{" ", "▄"}, {"▀", "█"}};
@@ -71,29 +71,17 @@ static void draw_small(struct canvas *canvas, int row, int column, enum style st
     }
 }
 
-/* There is no row for the comma's tail, so the comma is drawn one row higher. */
-static void draw_enlarged(struct canvas *canvas, int row, int column, enum style style,
-                          const struct glyph *glyph)
+int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number)
 {
-    int raised = glyph->dots[DOT_ROWS - 1] != NULL;
-    for (int y = 0; y < CANVAS_ENLARGED_ROWS; y++)
-        for (int x = 0; x < glyph_width(glyph); x++)
-            if (has_dot(glyph, y + raised, x))
-                canvas_write(canvas, row + y, column + 2 * x, 0, style,
-                             canvas->ascii ? "##" : "██");
-}
-
-int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number,
-                  bool enlarged)
-{
-    int width = canvas_digits_width(number, enlarged), end = column + width;
-    int rows = enlarged ? CANVAS_ENLARGED_ROWS : CANVAS_DIGIT_ROWS;
+    const int width = canvas_digits_width(number), end = column + width;
     if (width == 0 || end > canvas->columns)
-        return canvas_write(canvas, row + rows / 2, column, 0, style | STYLE_BOLD, number);
+        return canvas_write(canvas, row + CANVAS_DIGIT_ROWS / 2, column, 0, style | STYLE_BOLD,
+                            number);
+
     for (; *number; number++) {
         const struct glyph *glyph = glyph_of(*number);
-        (enlarged ? draw_enlarged : draw_small)(canvas, row, column, style, glyph);
-        column += (glyph_width(glyph) + 1) * (enlarged ? 2 : 1);
+        draw_glyph(canvas, row, column, style, glyph);
+        column += glyph_width(glyph) + 1;
     }
     return end;
 }

@@ -180,12 +180,12 @@ void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int firs
 
 int ui_digits_width(const char *number)
 {
-    return ui_max(canvas_digits_width(number, false), ui_width(number));
+    return ui_max(canvas_digits_width(number), ui_width(number));
 }
 
 int ui_digits(struct canvas *canvas, int row, int column, enum style style, const char *number)
 {
-    return canvas_digits(canvas, row, column, style, number, false);
+    return canvas_digits(canvas, row, column, style, number);
 }
 
 /* Returns the end of a text that is too long, because that is where the user is typing. */
@@ -213,7 +213,7 @@ void ui_field(struct canvas *canvas, struct rect area, const struct ui_field *fi
         column = 1 + ui_text_ellipsis(canvas, area.row, column, (column + end) / 2,
                                       field->focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
                                       field->name);
-    int digits = area.rows >= UI_DIGIT_ROWS ? canvas_digits_width(text, false) : 0;
+    int digits = area.rows >= UI_DIGIT_ROWS ? canvas_digits_width(text) : 0;
     bool large = digits > 0 && digits + 1 + ui_width(field->unit) < end - column;
     const char *placeholder = *text ? "" : UI_FIT(end - column - 1, field->placeholder);
     int cursor = large ? ui_digits(canvas, area.row, column, STYLE_YOU, text)

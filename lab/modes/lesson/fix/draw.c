@@ -2,6 +2,7 @@
  */
 #include <string.h>
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/code.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/page.h"
@@ -252,18 +253,11 @@ static const char *fix_get_button_label(const struct model *model)
     return labels[action].in[model->language];
 }
 
-/* On a phone, the button is at the bottom. In a small terminal, it shares the key line. */
-static void fix_button_draw(const struct model *model, struct canvas *canvas, struct rect area)
+static void fix_button_draw(const struct model *model, struct canvas *canvas)
 {
-    struct ui_button button = {"Enter", fix_get_button_label(model), .primary = true,
-                               .padded = area.rows == TAP_ROWS};
-    if (model->asking)
-        return;
-    if (canvas->phone)
-        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, (struct ui_button){0});
-    else
-        ui_button(canvas, area.rows ? area.row + button.padded : canvas->rows - 1, area.column,
-                  &button);
+    const struct ui_button button = {"Enter", fix_get_button_label(model), .primary = true};
+    if (!model->asking)
+        button_row_draw(canvas, &button, 1);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -283,7 +277,7 @@ static struct live_layout lay_out_fix(const struct frame_context *frame,
         .table_rows = ui_comparison_measure_height(canvas, ui_min(trials, LONG_TABLE_ROWS), false),
         .spaced_table_rows = ui_comparison_measure_height(canvas, trials, true),
         .needs_table_gap = !canvas->phone,
-        .has_buttons = canvas->phone || canvas->rows >= LIVE_GAP_ROWS};
+        .has_buttons = true};
     struct live_layout layout = live_layout_divide(canvas, body, &content);
 
     /* A long listing scrolls before the table does. */
@@ -388,5 +382,5 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     }
     if (!fix->is_hint_open || hints_draw(model, canvas, goal_end, &layout))
         fix_draw_table(model, canvas, layout.areas[LIVE_TABLE]);
-    fix_button_draw(model, canvas, layout.areas[LIVE_BUTTONS]);
+    fix_button_draw(model, canvas);
 }

@@ -1,4 +1,5 @@
 /* Describes the options of Fix to the comparison table: their first goal, cost and verdict. */
+#include "lab/app/input/choice_list.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/tui/ui/comparison_table.h"
 
@@ -122,7 +123,7 @@ static void add_trial_row(struct fix_table_view *view, const struct model *model
     struct ui_comparison_row *row = &view->rows[index];
     *row = (struct ui_comparison_row){.short_note = ""};
     if (!fix->code_session)
-        row->target = spot_row(index - (int)fix->selected);
+        row->target = choice_list_make_spot(index);
     if (index > (int)fix->table->option_count)
         row->max_label_width = OPTION_COLUMNS;
 

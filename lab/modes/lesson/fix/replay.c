@@ -146,7 +146,7 @@ static const char *caption_of(struct frame_context *context)
 
 /* The table's numbers are measured at the end of the run, so they appear only when the replay
  * reaches the end. */
-static const char *card_text(struct frame_context *context)
+static const char *format_goals(struct frame_context *context)
 {
     const struct model *model = context->model;
     const struct fix_table *table = fix_of(model)->table;
@@ -173,15 +173,16 @@ static void draw(const struct model *model, struct canvas *canvas)
     static struct frame_context context;
     enum language language = model->language;
     flow_stage(&context, model);
-    const char *goals = card_text(&context);
-    int rows = ui_paragraph_rows(frame_card_columns(canvas), goals);
-    struct frame frame = {.caption = caption_of(&context),
-                          .title = tr(language, "Goals", "목표"),
-                          .tag = is_at_end(model) ? NULL
-                                                  : tr(language, "judged at the end of the run",
-                                                       "실행이 끝날 때 판정합니다"),
-                          .card_rows = canvas->phone ? rows : rows + 2,
-                          .min_card_rows = rows + !canvas->phone};
+    struct frame_run run = {
+        .caption = caption_of(&context),
+        .footer = format_goals(&context),
+        .buttons = {{"Enter", tr(language, "Back to the table", "표로 돌아가기"), .primary = true},
+                    {"Space", .label = tr(language, "Play", "재생")}}};
+    if (is_at_end(model))
+        run.buttons[1].label = tr(language, "Replay", "다시 보기");
+    else if (drive_moving(&model->drive))
+        run.buttons[1].label = tr(language, "Pause", "일시 정지");
+
     struct lesson_chart chart;
     if (fix_choose_chart(&chart.chart, model) && !context.picture->has_time_axis) {
         chart.sides[0] = (struct lesson_series){
@@ -191,26 +192,9 @@ static void draw(const struct model *model, struct canvas *canvas)
             chart.sides[0].present =
                 look_figure(&model->look, fix_of(model)->table->chart_metric.path);
         }
-        frame.chart = &chart;
+        run.chart = &chart;
     }
-    struct rect card = frame_draw(&context, canvas, &frame);
-    int button_row = card.row + card.rows - 1 - (canvas->large && card.rows > rows + 2);
-    bool padded = canvas->large && card.rows > rows + 2;
-    if (canvas->phone) {
-        button_row = canvas->rows - 2;
-        padded = true;
-    }
-    card.rows = ui_min(rows, card.rows - !canvas->phone);
-    ui_paragraph(canvas, card, 0, STYLE_TEXT, goals);
-    const char *label = is_at_end(model)              ? tr(language, "Replay", "다시 보기")
-                        : drive_moving(&model->drive) ? tr(language, "Pause", "일시 정지")
-                                                      : tr(language, "Play", "재생");
-    int column =
-        ui_button(canvas, button_row, card.column,
-                  &(struct ui_button){"Enter", tr(language, "Back to the table", "표로 돌아가기"),
-                                      .primary = true, .padded = padded});
-    ui_button(canvas, button_row, column + 2,
-              &(struct ui_button){"Space", label, .padded = padded});
+    frame_draw_run(&context, canvas, &run);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */
@@ -229,8 +213,8 @@ static const struct action keys[] = {
     {"Enter", IN_HELP, {"back to the table", "표로 돌아가기"}, .call = back_to_table},
     {.also = playback_keys, .group = KEYS_TIME},
     {.also = time_keys, .group = KEYS_TIME},
-    {"PgDn", UNLISTED, .step = scroll_step, .by = 1},
-    {"PgUp", UNLISTED, .step = scroll_step, .by = -1},
+    {"PgDn", UNLISTED, .step = frame_scroll, .by = 1},
+    {"PgUp", UNLISTED, .step = frame_scroll, .by = -1},
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = back_to_table},
     {.also = explore_keys, .line = IN_HELP},
     {.also = lesson_keys},

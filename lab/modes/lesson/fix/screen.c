@@ -1,10 +1,12 @@
 /* Implements the screen of the Fix step and its keys. */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
 
 #include "lab/app/commands/command.h"
+#include "lab/app/input/choice_list.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/steps/screen.h"
@@ -166,16 +168,34 @@ static void choose_selected(struct model *model)
         run_row(model, fix_of(model)->selected);
 }
 
-static bool press_digit(struct model *model, const struct key *key)
+static void select_choice(struct model *model, int index)
 {
-    uint32_t row = key->letter - '0';
-    if (row == fix_of(model)->selected && !fix_of(model)->is_combining &&
-        trial_has_result(fix_selected(model)))
-        model_tell(model, "%s",
-                   tr(model->language, "This option has already run. Press v to replay it.",
-                      "이미 실행한 대응책입니다. v를 누르면 다시 볼 수 있습니다."));
-    select_row(model, row);
-    choose_selected(model);
+    select_row(model, (uint32_t)index);
+}
+
+static void toggle_choice(struct model *model, int index)
+{
+    assert((uint32_t)index == fix_of(model)->selected);
+    (void)index;
+    toggle_selected(model);
+}
+
+static bool get_fix_choices(const struct model *model, struct choice_list *list)
+{
+    const struct fix *fix = fix_of(model);
+    if (!fix->table || fix->code_session)
+        return false;
+
+    *list = (struct choice_list){.count = (int)fix->table->trial_count,
+                                 .selected = (int)fix->selected,
+                                 .select = select_choice,
+                                 .confirm = choose_selected,
+                                 .click_confirms = !fix->is_combining,
+                                 .has_baseline = true};
+    if (fix->is_combining)
+        list->toggle = toggle_choice;
+    else if (!table_has_untried_option(fix->table))
+        list->select_label = tr(model->language, "compare", "비교");
     return true;
 }
 
@@ -270,43 +290,21 @@ static bool can_replay(const struct model *model)
     return is_browsing(model) && trial_has_result(fix_selected(model));
 }
 
-static const char *digit_key_label(const struct model *model, uint32_t max_scroll)
+static bool has_long_hint(const struct model *model)
 {
-    (void)max_scroll;
-    if (is_combining(model))
-        return tr(model->language, "add or remove", "넣기/빼기");
-    if (!table_has_untried_option(fix_of(model)->table))
-        return tr(model->language, "compare", "비교");
-    return NULL;
+    return model->scroll_most > 0;
 }
 
-/* The key line shows exactly the digits that have an option, so each option count needs its own
- * table entry. */
-#define HAS_OPTIONS(count)                                                                         \
-    static bool has_##count##_options(const struct model *model)                                   \
-    {                                                                                              \
-        return ui_min((int)fix_numbered_rows(model), FIX_MAX_NUMBERED) == (count);                 \
-    }
-#define DIGITS(label, count)                                                                       \
-    {                                                                                              \
-        label, ON_LINE, {"choose", "선택"}, .act = press_digit, .here = has_##count##_options,     \
-                                            .says = digit_key_label                                \
-    }
-/* clang-format off */
-HAS_OPTIONS(1) HAS_OPTIONS(2) HAS_OPTIONS(3) HAS_OPTIONS(4) HAS_OPTIONS(5)
-HAS_OPTIONS(6) HAS_OPTIONS(7) HAS_OPTIONS(8) HAS_OPTIONS(9)
-static const struct action digit_keys[] = {
-    DIGITS("1", 1), DIGITS("1-2", 2), DIGITS("1-3", 3), DIGITS("1-4", 4), DIGITS("1-5", 5),
-    DIGITS("1-6", 6), DIGITS("1-7", 7), DIGITS("1-8", 8), DIGITS("1-9", 9), {0}};
-/* clang-format on */
-
 static const struct action table_keys[] = {
-    {"Enter", IN_HELP, {"press the violet button", "보라색 버튼 누르기"}, .call = press_enter},
+    {"Enter",
+     IN_HELP,
+     {"run the selected option, or continue", "선택한 대응책 실행 또는 계속"},
+     .call = press_enter},
     {"]", IN_HELP, {"next step", "다음 단계"}, .call = flow_next},
-    {.also = digit_keys},
-    {.also = select_keys, .line = IN_HELP},
-    {"Space", ON_LINE, {"toggle", "선택 전환"}, .call = toggle_selected, .here = is_combining},
-    {"Space", UNLISTED, .call = choose_selected},
+    {"PgDn", UNLISTED, .step = step, .by = PAGE_STEP, .here = has_long_hint},
+    {"PgUp", UNLISTED, .step = step, .by = -PAGE_STEP, .here = has_long_hint},
+    {.also = choice_list_keys},
+    {"Space", UNLISTED, .call = choose_selected, .here = is_browsing},
     {"v", IN_HELP, {"replay", "다시 보기"}, .call = fix_replay, .second = ',', .here = can_replay},
     PANEL_KEYS_TIME(IN_HELP, fix_step_time, .here = can_replay),
     PANEL_KEY_CHART(.here = shows_one_fix_card),
@@ -467,6 +465,7 @@ const struct screen fix_screen = {.name = "vary",
                                   .draw = fix_draw,
                                   .keys = keys,
                                   .step = step,
+                                  .choices = get_fix_choices,
                                   .seek = fix_seek,
                                   .row_clicked = choose_selected,
                                   .panel = plain_options,

@@ -1,6 +1,7 @@
 /* Opens a lesson's experiment as its first step. */
 #include "lab/modes/explore/explore.h"
 
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/path/home.h"
 #include "lab/modes/explore/tradeoffs/view.h"
@@ -76,7 +77,8 @@ bool flow_open_explore_step(struct model *model, struct text *why)
 const char *flow_get_departures(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    if (!flow->has_shown_tour)
+    if (flow->mode != FLOW_LESSON || lesson_is_topic(flow->lesson) ||
+        (lesson_has_experiment(flow->lesson) && !flow->has_shown_tour))
         return "";
     return lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, model->language);
 }

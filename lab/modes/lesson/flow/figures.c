@@ -34,6 +34,19 @@ bool flow_figure(const struct model *model, const char *name, struct value *valu
     return false;
 }
 
+const struct code_fact *flow_find_table_fact(const struct look *snapshot,
+                                             const struct metric_name *name)
+{
+    for (uint32_t i = 0; name->form == METRIC_NOW && i < snapshot->code.fact_count; i++) {
+        const struct code_fact *fact = &snapshot->code.facts[i];
+        if ((fact->kind == FACT_ROWS || fact->kind == FACT_VALUE) && fact->known &&
+            strcmp(fact->name, name->owner) == 0 &&
+            strcmp(name->name, fact->kind == FACT_ROWS ? "rows" : "sum") == 0)
+            return fact;
+    }
+    return NULL;
+}
+
 /* What stands in braces and is no figure of a part. */
 static void take_named(struct model *model, const char *words)
 {
@@ -91,33 +104,6 @@ static void take_life(struct model *model, uint64_t lost_ns)
     }
 }
 
-/* What the counted ones are a part of; of keys and the like what all clients got their OK for. */
-static struct whole whole_of(const struct model *model, const struct question *question)
-{
-    static const struct {
-        const char *part, *whole;
-    } rows[] = {{"acked_lost", "acked"},
-                {"lost", "acked"},
-                {"unreachable", "acked"},
-                {"refused", "sent"},
-                {"timed_out", "sent"}};
-    const struct metric_name *metric = &question->metric;
-    char name[METRIC_VARIANTS_BYTES + 2 * NAME_BYTES];
-    struct value value;
-    for (size_t i = 0; metric->form == METRIC_NOW && i < sizeof rows / sizeof *rows; i++) {
-        if (strcmp(metric->name, rows[i].part) != 0)
-            continue;
-        text_printf(&TEXT(name), "%s%s%s.%s", metric->variants, metric->variants[0] ? ":" : "",
-                    metric->owner, rows[i].whole);
-        bool sent = strcmp(rows[i].whole, "sent") == 0;
-        if (lesson_place(model->session, name, &value) == TOLD_KNOWN)
-            return (struct whole){sent ? WHOLE_SENT : WHOLE_ACKED, value.number};
-    }
-    if (metric->form == METRIC_NOW && strcmp(metric->name, "keys") == 0)
-        return (struct whole){WHOLE_ACKED, acked_by_all(&ended_of(model)->look)};
-    return (struct whole){WHOLE_NONE, 0};
-}
-
 /* Why compares an answer such as "all:db.statements.since" with that of the other cases. */
 static void take_other_cases(struct model *model, const struct question *question)
 {
@@ -161,8 +147,6 @@ void flow_take_end(struct model *model)
     struct world *world = session_variant(model->session, 0)->world;
     look_take(&ended->look, world, NULL, NULL);
     model->life_write = first_lost(world, &ledger);
-    for (uint32_t i = 0; i < flow_question_count(model); i++)
-        ended->wholes[i] = whole_of(model, flow_question_at(model, i));
     enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_EXPLAIN;
     ended->named_count = 0;
     for (uint32_t i = 0; i < flow_question_count(model); i++) {

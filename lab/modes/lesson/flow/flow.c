@@ -255,7 +255,7 @@ void flow_step(struct model *model, enum lesson_step step)
     if (lesson_is_topic(flow_of(model)->lesson))
         flow_of(model)->group->enter_topic_step(model, step);
     else if (enter_step(model, step) && step == STEP_WATCH && !flow_of(model)->ended)
-        flow_play(model);
+        drive_play(model, true);
 }
 
 void flow_resume(struct model *model, enum lesson_step step)

@@ -152,7 +152,6 @@ bool flow_has_answer_ahead(const struct model *model);
 
 void flow_find_fault(struct model *model);  /* Sets flow.fault_ns and flow.fault. */
 void flow_watch(struct model *model);       /* Prepares the act's run at 0 s. */
-void flow_play(struct model *model);        /* Starts that run. */
 void flow_show_result(struct model *model); /* Pauses a run that has ended at its worst moment. */
 /* Sets the speeds of the step's `pace` line, or else the default ones around a fault. */
 void flow_set_pace(struct model *model, enum lesson_step step, uint64_t fault_ns);
@@ -163,7 +162,7 @@ void flow_seek(struct model *model, uint64_t time_ns);
 void flow_replay_fault(struct model *model); /* Slowly, from one second before it. */
 /* Returns whether the clock is paused at the worst moment of a run that has ended. */
 bool flow_at_result(const struct model *model);
-/* Returns the end of a question's guess bar, or 0 while it has none. */
+/* Returns the end of the scale on which a group sees its guesses, or 0 if there is none. */
 int64_t flow_scale(const struct model *model, uint32_t index);
 
 /* --- The sandbox (sandbox.c) ------------------------------------------------------------------ */
@@ -182,6 +181,10 @@ void flow_take_end(struct model *model);
  * ended. Before that, and in Fix, it reads the current value. */
 bool flow_figure(const struct model *model, const char *name, struct value *value);
 
+/* Returns a table's count or sum as the picture of this snapshot shows it, or NULL. */
+const struct code_fact *flow_find_table_fact(const struct look *snapshot,
+                                             const struct metric_name *name);
+
 /* --- The stage (stage.c) ---------------------------------------------------------------------- */
 
 struct frame_context;
@@ -190,11 +193,11 @@ struct running_count;
 void flow_stage(struct frame_context *stage, const struct model *model);
 /* Returns the case that a question is about, which is 0 if it names none. */
 unsigned flow_side(const struct frame_context *stage, const struct question *question);
-/* Returns the large number of a question as it is now (tally.c). */
+/* Returns the counter of a question as it is now (tally.c). */
 struct running_count flow_tally(struct frame_context *stage, uint32_t index);
-/* Returns the metric of the large number, which is `counter=` or else the answer. */
+/* Returns the metric of the counter, which is `counter=` or else the answer. */
 struct metric_name flow_tally_metric(const struct question *question);
-/* Reads the large number as it was at the end of the run. Returns false if there is none. */
+/* Reads the counter as it was at the end of the run. Returns false if there is none. */
 bool flow_tally_final(const struct model *model, uint32_t index, int64_t *number);
 /* Returns the color that a value of the question's metric has by the metric's sense. */
 enum style flow_tally_style(const struct frame_context *stage, uint32_t index, int64_t number);

@@ -62,15 +62,7 @@ static const struct code_fact *find_displayed_fact(const struct model *model,
          i++)
         if (metric_name_applies_to(name, session_variant(model->session, i)->name))
             snapshot = &model->twins.looks[i];
-    for (uint32_t i = 0; snapshot && name->form == METRIC_NOW && i < snapshot->code.fact_count;
-         i++) {
-        const struct code_fact *fact = &snapshot->code.facts[i];
-        if ((fact->kind == FACT_ROWS || fact->kind == FACT_VALUE) && fact->known &&
-            strcmp(fact->name, name->owner) == 0 &&
-            strcmp(name->name, fact->kind == FACT_ROWS ? "rows" : "sum") == 0)
-            return fact;
-    }
-    return NULL;
+    return snapshot ? flow_find_table_fact(snapshot, name) : NULL;
 }
 
 /* Fills a placeholder with the measured value of a metric, or with the value of a parameter. */

@@ -114,7 +114,6 @@ struct flow {
     bool then_play; /* The clock resumes when the current seek is complete. */
     struct value counted[QUESTIONS_MAX];
     bool counted_known[QUESTIONS_MAX];
-    int64_t scales[QUESTIONS_MAX]; /* For questions without `scale=`; 0 until it is known. */
 
     struct {
         uint32_t index; /* In lesson_text.reviews. */
@@ -134,16 +133,9 @@ struct named_figure {
     struct value value;
 };
 
-/* The total of which an answer is a part, such as the acknowledged orders for those lost. */
-struct whole {
-    enum { WHOLE_NONE, WHOLE_ACKED, WHOLE_SENT } kind;
-    int64_t number;
-};
-
 /* The measurements at the end of the watched run. */
 struct ended {
     struct look look;
-    struct whole wholes[QUESTIONS_MAX];
     /* Values for the {placeholders} that the snapshot does not have. */
     struct named_figure named[NAMED_MAX];
     uint32_t named_count;

@@ -1,5 +1,5 @@
 /*
- * Computes the large counter that runs toward the guesses during Watch. By default, it shows the
+ * Computes the counter that runs toward the guesses during Watch. By default, it shows the
  * answer's metric.
  */
 #include <string.h>
@@ -102,6 +102,15 @@ static struct running_count count_metric(struct frame_context *frame, unsigned s
     bool known = figure ? figure->known && !figure->hidden
                         : metric->scope != OWNER_NONE && metric->scope != OWNER_SEARCH &&
                               frame_context_metric(frame, name, &value);
+    /* The world runs ahead of its snapshot, with which the counter must agree. */
+    const struct code_fact *fact = flow_find_table_fact(frame->looks[side], metric);
+    if (known && !figure && fact)
+        value.number = fact->value;
+    /* Until the fault sets its mark, the time since that mark is the time since the start. */
+    if (metric->form == METRIC_SINCE && metric->scope == OWNER_WORLD &&
+        frame->looks[side]->now_ns < frame->fault_ns)
+        value.number = 0;
+
     int64_t number = to_question_unit(question, value);
     /* A Redis that is down has no keys, but only the restart shows whether they are lost. */
     const struct part *redis = frame_context_data_store(frame, side);

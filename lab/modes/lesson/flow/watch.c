@@ -12,7 +12,6 @@
 #include "lab/app/model/variants.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
-#include "lab/modes/lesson/flow/background_run.h"
 #include "lab/modes/lesson/flow/review.h"
 #include "lab/modes/lesson/flow/save.h"
 #include "lab/tui/ui/chart.h"
@@ -62,57 +61,14 @@ static uint64_t worst_moment(const struct model *model)
     return time_ns && time_ns < flow->end_ns ? time_ns : flow->end_ns;
 }
 
-/* --- The scale of the guess bar --------------------------------------------------------------- */
-
-static bool lacks_scale(const struct model *model, uint32_t index)
-{
-    return flow_asks(model, index) && flow_question_at(model, index)->form == QUESTION_NUMBER &&
-           flow_scale(model, index) == 0;
-}
-
-/* An answer of zero has no magnitude, so the guess provides one. */
-static void set_scale(struct model *model, uint32_t index, int64_t answer)
-{
-    const struct guess *guess = &flow_of(model)->guesses[index][0];
-    int64_t magnitude = answer > 0 || !guess->locked ? answer : guess->number;
-    magnitude = magnitude < INT32_MAX * INT64_C(1000) ? magnitude : INT32_MAX * INT64_C(1000);
-    flow_of(model)->scales[index] = ui_round_up(magnitude < 4 ? 5 : magnitude + 1);
-}
-
 int64_t flow_scale(const struct model *model, uint32_t index)
 {
     const struct question *question = flow_question_at(model, index);
-    const struct flow *flow = flow_of(model);
     if (question->scale)
         return question->scale;
     if (strcmp(question->unit, "%") == 0)
         return 100;
-    return flow->locked[index] ? flow->scales[index] : 0;
-}
-
-static void play_with_scales(struct model *model, struct session *finished_session)
-{
-    for (uint32_t i = 0;
-         background_run_is_usable(finished_session) && i < flow_question_count(model); i++) {
-        struct value answer;
-        if (lacks_scale(model, i) &&
-            lesson_count(finished_session, flow_question_at(model, i), &answer))
-            set_scale(model, i, answer.number);
-    }
-    drive_play(model, true);
-}
-
-/* The scale must not change during the run, so a default one needs the answer in advance. */
-void flow_play(struct model *model)
-{
-    const struct flow *flow = flow_of(model);
-    bool needs_answer = false;
-    for (uint32_t i = 0; i < flow_question_count(model); i++)
-        needs_answer = needs_answer || lacks_scale(model, i);
-    if (needs_answer && flow->mode == FLOW_LESSON && !flow->plain && !flow->fault[0])
-        background_run_start(model, flow_built(model, NULL), NULL, play_with_scales);
-    else
-        drive_play(model, true);
+    return 0;
 }
 
 /* --- The run ---------------------------------------------------------------------------------- */
@@ -136,8 +92,6 @@ static bool measure_answers(struct model *model)
             continue;
         flow->counted_known[i] =
             lesson_count(model->session, flow_question_at(model, i), &flow->counted[i]);
-        if (flow->counted_known[i] && lacks_scale(model, i))
-            set_scale(model, i, flow->counted[i].number);
     }
     return is_new;
 }

@@ -139,6 +139,19 @@ static const char *heading_of(struct frame_context *frame, const struct annotati
                     : chart->name;
 }
 
+static void set_present_value(struct lesson_series *series, const struct look *snapshot,
+                              const char *metric)
+{
+    const struct metric_name name = metric_name_of(metric);
+    const struct code_fact *fact = flow_find_table_fact(snapshot, &name);
+    series->present = look_figure(snapshot, metric);
+    if (series->present || !fact)
+        return;
+
+    series->table_count = (struct figure){.known = true, .value.number = fact->value};
+    series->present = &series->table_count;
+}
+
 /* Without a watched metric, this returns false and prepares the sides for a status chart. */
 static bool choose_watched_chart(struct lesson_chart *to, struct frame_context *frame,
                                  const struct annotation *line)
@@ -151,7 +164,7 @@ static bool choose_watched_chart(struct lesson_chart *to, struct frame_context *
             .status = panel_make_status_run(&snapshot->status, &snapshot->tracks.status)};
         if (is_watched) {
             to->sides[side].metric = chart_of(frame, line, side);
-            to->sides[side].present = look_figure(snapshot, last->name);
+            set_present_value(&to->sides[side], snapshot, last->name);
         }
     }
     if (is_watched) {

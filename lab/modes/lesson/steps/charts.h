@@ -14,6 +14,7 @@ struct lesson_series {
     struct panel_run status;
     const struct chart *metric;   /* NULL if the chart draws a field of the status. */
     const struct figure *present; /* The metric's value since its last sample. May be NULL. */
+    struct figure table_count;    /* `present` points here if a table is charted. */
     int64_t limit;
 };
 

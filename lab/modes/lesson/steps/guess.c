@@ -2,14 +2,11 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
-#include "lab/course/lesson/run.h"
+#include "lab/app/view/question_box.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/flow/review.h"
-#include "lab/modes/lesson/steps/card.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/lesson/steps/screen.h"
-#include "lab/pictures/map/map.h"
-
-#define FIELD_COLUMNS 42
 
 static struct guess *current_guess(const struct model *model)
 {
@@ -51,47 +48,39 @@ static bool lacks_solo_guess(const struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static void draw_field(struct frame_context *context, struct canvas *canvas, struct rect area,
-                       const void *user)
+static struct ui_field make_number_field(struct frame_context *context, const struct canvas *canvas)
 {
     const struct model *model = context->model;
     const struct flow *flow = flow_of(model);
-    bool open = flow_open_question(model);
-    (void)user;
-    ui_field(canvas, area,
-             &(struct ui_field){
-                 .text = question_echo(context, flow->question, &current_guess(model)->field),
-                 .placeholder = !open ? tr(model->language, "Skipped", "건너뜀")
-                                : canvas->phone
-                                    ? tr(model->language, "Type a number (optional)",
-                                         "숫자를 입력하세요 (생략 가능)")
-                                    : tr(model->language, "Type a number", "숫자를 입력하세요"),
-                 .unit = question_unit(model, flow->question),
-                 .name = flow->people > 1 ? person_name(model, flow->person) : NULL,
-                 .focused = open && model->asking == &guess_field,
-                 .padded = true});
-}
+    struct ui_field field = {
+        .text = question_echo(context, flow->question, &current_guess(model)->field),
+        .placeholder = tr(model->language, "Type a number", "숫자를 입력하세요"),
+        .unit = question_unit(model, flow->question),
+        .focused = flow_open_question(model) && model->asking == &guess_field};
 
-static int64_t marked_components(const struct model *model)
-{
-    int64_t bits = 0;
-    return question_guess(model, flow_of(model)->question, flow_of(model)->person, &bits) ? bits
-                                                                                          : 0;
+    if (!flow_open_question(model))
+        field.placeholder = tr(model->language, "Skipped", "건너뜀");
+    else if (canvas->phone)
+        field.placeholder =
+            tr(model->language, "Type a number (optional)", "숫자 입력 (생략 가능)");
+    if (flow->people > 1)
+        field.name = person_name(model, flow->person);
+    return field;
 }
 
 static void ask_for_missing_guess(const struct model *model, const struct canvas *canvas,
-                                  struct card *card)
+                                  struct question_page *page)
 {
     const enum language language = model->language;
     if (is_choice_question(model)) {
-        card->buttons[0].label = tr(language, "Choose", "답 선택");
+        page->buttons[0].label = question_box_get_button_label(false, language);
         if (canvas->phone)
-            card->buttons[1] =
+            page->buttons[1] =
                 (struct ui_button){.key = "n", .label = tr(language, "Skip", "건너뛰기")};
     } else if (flow_of(model)->offers_skip) {
-        card_add_text(card, tr(language, UI_YOU("Make a guess first, even a rough one."),
-                               UI_YOU("대략이라도 먼저 예측해 보세요.")));
-        card->buttons[0].label = tr(language, "Skip the guess", "예측 건너뛰기");
+        page->instruction = tr(language, UI_YOU("Make a guess first, even a rough one."),
+                               UI_YOU("대략이라도 먼저 예측해 보세요."));
+        page->buttons[0].label = tr(language, "Skip the guess", "예측 건너뛰기");
     }
 }
 
@@ -99,33 +88,28 @@ static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context context; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
-    const char *names[LESSON_MARKS];
-    struct map_marks marks = {.names = names, .cursor = (int)flow->map_cursor};
-    struct card card = {.buttons = {{.key = "Enter", .label = tr(model->language, "Run", "실행")}}};
+    struct question_page page = {0};
+    struct ui_field field;
     flow_stage(&context, model);
-    card.frame.caption = frame_facts(&context);
-    if (flow_question(model))
-        question_card(&context, canvas, &card);
+
     if (flow_question(model) && flow_question(model)->form == QUESTION_NUMBER) {
-        card.control = CONTROL_FIELD;
-        card.control_rows = UI_DIGIT_ROWS;
-        card.control_columns = canvas->phone ? frame_card_columns(canvas) : FIELD_COLUMNS;
-        card.draw_control = draw_field;
-    }
-    if (is_map_question(model)) {
-        marks.count = flow_marks(model, flow->question, names);
-        marks.marked = (uint64_t)marked_components(model);
-        card.frame.marks = &marks;
+        field = make_number_field(&context, canvas);
+        page.field = &field;
     }
     if (flow->people > 1 && flow_open_question(model))
-        card.frame.tag =
+        page.heading =
             frame_context_print(&context, tr(model->language, "%s is guessing", "%s 님 차례"),
                                 person_name(model, flow->person));
+    if (asks_number(model) && flow->people > 1 && flow_scale(model, flow->question)) {
+        page.extra_rows = QUESTION_SCALE_ROWS;
+        page.draw_extra = question_draw_scale;
+    }
+
     if (has_next_person(model))
-        card.buttons[0].label = tr(model->language, "Next person", "다음 사람");
+        page.buttons[0].label = tr(model->language, "Next person", "다음 사람");
     if (lacks_solo_guess(model))
-        ask_for_missing_guess(model, canvas, &card);
-    card_draw(&context, canvas, &card);
+        ask_for_missing_guess(model, canvas, &page);
+    question_draw(&context, canvas, &page);
 }
 
 /* --- Input ------------------------------------------------------------------------------------ */
@@ -146,91 +130,33 @@ static void type_number(struct model *model, struct field *field, const struct k
     } else if (!is_text || is_digit || field->used || key->syllable) {
         field->cursor = field->used; /* The echo is formatted, so it can only change at its end. */
         field_key(field, key);
-        card_reveal(model);
+        frame_reveal_end(model);
     }
-}
-
-static unsigned choice_count(const struct model *model)
-{
-    unsigned count = 0;
-    while (count < LESSON_CHOICES && flow_question(model)->choices[count])
-        count++;
-    return count;
-}
-
-/* A choice is stored as its letter, as in the lesson file. */
-static void choose(struct model *model, unsigned choice)
-{
-    if (choice < choice_count(model))
-        field_set(open_field(model), (const char[]){(char)('a' + choice), 0});
-    card_reveal(model);
-}
-
-static void toggle_mark(struct model *model, unsigned mark)
-{
-    const char *names[LESSON_MARKS];
-    char list[FIELD_BYTES] = "";
-    unsigned count = flow_marks(model, flow_of(model)->question, names);
-    if (mark >= count)
-        return;
-    flow_of(model)->map_cursor = mark;
-    lesson_marks_add(&TEXT(list), names, count, marked_components(model) ^ INT64_C(1) << mark);
-    field_set(open_field(model), list);
-}
-
-static bool press_digit(struct model *model, const struct key *key)
-{
-    if (asks_number(model))
-        return false;
-    if (is_choice_question(model))
-        choose(model, key->letter - '1');
-    else
-        toggle_mark(model, key->letter - '1');
-    return true;
-}
-
-static void mark_selected(struct model *model)
-{
-    toggle_mark(model, flow_of(model)->map_cursor);
 }
 
 static void click_component(struct model *model, const struct part *component)
 {
     const char *names[LESSON_MARKS];
-    unsigned count =
-        is_map_question(model) ? flow_marks(model, flow_of(model)->question, names) : 0;
+    if (!is_map_question(model))
+        return;
+
+    const unsigned count = flow_marks(model, flow_of(model)->question, names);
     for (unsigned i = 0; i < count; i++)
         if (strcmp(names[i], component->name) == 0)
-            toggle_mark(model, i);
+            choice_list_click(model, choice_list_make_spot((int)i));
+}
+
+/* The field receives the key, so this row only lists it in the help. */
+static bool pass_digit_to_field(struct model *model, const struct key *key)
+{
+    (void)model;
+    (void)key;
+    return false;
 }
 
 static void click_guess_scale(struct model *model, int32_t item)
 {
     question_read_scale(model, item, open_field(model));
-}
-
-static void move_selection(struct model *model, int delta)
-{
-    struct flow *flow = flow_of(model);
-    const char *names[LESSON_MARKS];
-    int64_t choice;
-    /* A swipe arrives as an arrow key, and must not change the answer. */
-    bool scrolls = model->columns < CANVAS_PHONE_COLUMNS && model->scroll_most > 0;
-    model->scroll = step_within(model->scroll, 0, model->scroll_most);
-    if (scrolls || (!is_map_question(model) && !is_choice_question(model)))
-        scroll_step(model, delta);
-    else if (is_map_question(model))
-        flow->map_cursor =
-            step_within(flow->map_cursor, delta, flow_marks(model, flow->question, names) - 1);
-    else if (question_guess(model, flow->question, flow->person, &choice))
-        choose(model, step_within((uint32_t)choice, delta, choice_count(model) - 1));
-    else
-        choose(model, delta > 0 ? 0 : choice_count(model) - 1);
-}
-
-static bool has_list(const struct model *model)
-{
-    return is_choice_question(model) || is_map_question(model);
 }
 
 /* An empty field skips the guess. A person who was just added and typed nothing is removed
@@ -264,10 +190,10 @@ static void submit_or_ask_for_guess(struct model *model)
     if (!lacks_solo_guess(model) || flow->offers_skip) {
         submit(model);
     } else if (is_choice_question(model)) {
-        choose(model, 0);
+        choice_list_step(model, 1);
     } else {
         flow->offers_skip = true;
-        card_reveal(model);
+        frame_reveal_end(model);
     }
 }
 
@@ -288,68 +214,18 @@ static void next_person(struct model *model)
     flow->person++;
 }
 
-static const char *choice_keys_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    return is_map_question(model) ? tr(model->language, "mark", "선택") : NULL;
-}
-
-static unsigned row_count(const struct model *model)
-{
-    const char *names[LESSON_MARKS];
-    return is_map_question(model) ? flow_marks(model, flow_of(model)->question, names)
-                                  : choice_count(model);
-}
-
-/* A key's label is constant, so each length of the list needs its own table entry. */
-#define HAS_ROWS(name, min, max)                                                                   \
-    static bool name(const struct model *model)                                                    \
-    {                                                                                              \
-        return row_count(model) >= (min) && row_count(model) <= (max);                             \
-    }
-HAS_ROWS(has_2_rows, 1, 2)
-HAS_ROWS(has_3_rows, 3, 3)
-HAS_ROWS(has_4_rows, 4, 4)
-HAS_ROWS(has_5_rows, 5, 5)
-HAS_ROWS(has_6_rows, 6, 6)
-HAS_ROWS(has_more_rows, 7, LESSON_MARKS)
-#define DIGITS(label, condition)                                                                   \
-    {                                                                                              \
-        label, IN_HELP, {"choose", "선택"}, .act = press_digit, .here = (condition),               \
-                                            .says = choice_keys_label                              \
-    }
-
-static const struct action digit_keys[] = {DIGITS("1-2", has_2_rows),
-                                           DIGITS("1-3", has_3_rows),
-                                           DIGITS("1-4", has_4_rows),
-                                           DIGITS("1-5", has_5_rows),
-                                           DIGITS("1-6", has_6_rows),
-                                           DIGITS("1-9", has_more_rows),
-                                           {0}};
-
 static const struct action guess_keys[] = {
     {"Enter",
      IN_HELP,
      {"submit the guess and run", "예측을 제출하고 실행"},
      .call = submit_or_ask_for_guess},
     {"n", IN_HELP, {"skip the guess", "예측 건너뛰기"}, .call = submit, .here = lacks_solo_guess},
-    {"0-9", IN_HELP, {"type a number", "숫자 입력"}, .act = press_digit, .here = asks_number},
-    {.also = digit_keys, .here = has_list},
-    {"Space",
+    {"0-9",
      IN_HELP,
-     {"mark the selected component", "선택한 구성 요소 표시"},
-     .call = mark_selected,
-     .here = is_map_question},
-    {"Up",
-     IN_HELP,
-     {"select", "이동"},
-     .step = move_selection,
-     .by = -1,
-     .shown = "↑↓",
-     .useful = has_list},
-    {"Down", UNLISTED, {"select", "이동"}, .step = move_selection, .by = 1},
-    {"PgDn", UNLISTED, {"read more", "더 읽기"}, .step = frame_scroll, .by = 1},
-    {"PgUp", UNLISTED, {"back to the start", "처음으로"}, .step = frame_scroll, .by = -1},
+     {"type a number", "숫자 입력"},
+     .act = pass_digit_to_field,
+     .here = asks_number},
+    {.also = question_keys},
     {.also = hint_keys},
     {"Tab",
      IN_HELP,
@@ -397,6 +273,7 @@ const struct screen guess_screen = {.name = "predict",
                                     .draw = draw,
                                     .keys = guess_keys,
                                     .step = scroll_step,
+                                    .choices = question_get_choices,
                                     .item_clicked = click_guess_scale,
                                     .open = open_guess,
                                     .records = lesson_records,

@@ -10,8 +10,6 @@
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/flow/prose_words.h"
 
-#define CLOCK_LINE_COLUMNS 24
-
 struct labelled_event {
     struct scheduled_event event;
     const char *label;
@@ -94,15 +92,6 @@ void timeline_fill_panel(struct frame_context *frame, struct panel *panel)
     for (int i = list_events(frame, events); i-- > 0;)
         panel_add_event(panel, events[i].event.time_ns, kinds[event_kind(&events[i].event)],
                         events[i].label);
-}
-
-void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end)
-{
-    const struct rect line = {row, end - CLOCK_LINE_COLUMNS, 1, CLOCK_LINE_COLUMNS};
-    struct panel panel = {.window.end_ns = flow_timeline_end(frame->model)};
-    timeline_fill_panel(frame, &panel);
-    if (line.column > 2 && canvas_is_blank(canvas, row, line.column - 2))
-        panel_draw_clock(canvas, line, &panel);
 }
 
 /* --- Captions --------------------------------------------------------------------------------- */

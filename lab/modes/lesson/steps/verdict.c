@@ -1,271 +1,218 @@
-/* Builds the lines of the result card that judge the guesses. */
+/* Gives a lesson's guesses to the shared result line. See verdict.h. */
 #include "lab/modes/lesson/steps/verdict.h"
 
 #include <string.h>
 
+#include "lab/app/view/question_box.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/flow/prose_words.h"
+#include "lab/modes/lesson/steps/question.h"
 
-static struct card_line verdict_line(struct frame_context *frame, enum verdict verdict,
-                                     const char *text)
+static bool verdict_is_known(const struct model *model, uint32_t index)
 {
-    const char *name = flow_verdict_name(verdict, frame->model->language);
-    bool is_correct = verdict == VERDICT_RIGHT;
-    return (struct card_line){text, is_correct ? frame_context_print(frame, "✓ %s", name) : name,
-                              is_correct};
+    return flow_of(model)->ended && flow_of(model)->counted_known[index];
 }
 
-static const char *miss_sentence(struct frame_context *frame, uint32_t index, int64_t number)
+static const char *verdict_get_feedback(struct frame_context *frame, uint32_t index, int64_t number)
 {
     const char *miss = flow_miss(frame->model, index, number);
     char sentence[PROSE_BYTES];
     if (!miss || !miss[0])
         return NULL;
+
     prose_add_miss(&TEXT(sentence), frame->model, miss);
     return frame_context_print(frame, "%s", sentence);
 }
 
 /* The unit of a question about throughput names only what is counted. */
-static const char *value_with_unit(struct frame_context *frame, uint32_t index, int64_t number)
+static const char *verdict_format_value(struct frame_context *frame, uint32_t index, int64_t number)
 {
+    const enum language language = frame->model->language;
+    const struct question *question = flow_question_at(frame->model, index);
     const char *value = question_value(frame, index, number);
-    return (flow_question_at(frame->model, index)->metric.flags & METRIC_THROUGHPUT) &&
-                   !strchr(value, '/')
-               ? frame_context_print(frame, tr(frame->model->language, "%s/s", "초당 %s"), value)
-               : value;
+    if (!value[0])
+        return tr(language, "none of them", "없음");
+    if ((question->metric.flags & METRIC_THROUGHPUT) && !strchr(value, '/'))
+        return frame_context_print(frame, tr(language, "%s/s", "초당 %s"), value);
+    return value;
 }
 
-static const char *answer_text(struct frame_context *frame, uint32_t index)
+static const char *verdict_format_answer(struct frame_context *frame, uint32_t index,
+                                         bool has_guess)
 {
-    const struct model *model = frame->model;
-    const char *answer = value_with_unit(frame, index, flow_of(model)->counted[index].number);
-    return answer[0] ? answer : tr(model->language, "none of them", "없음");
-}
-
-static const char *answer_sentence(struct frame_context *frame, uint32_t index)
-{
-    const struct model *model = frame->model;
-    const char *answer = answer_text(frame, index);
-    if (flow_question_at(model, index)->form == QUESTION_NUMBER)
-        return frame_context_print(
-            frame, tr(model->language, "The answer is %s.", "실제는 %s입니다."), answer);
-    return frame_context_print(frame, tr(model->language, "The answer is \"%s\".", "정답 \"%s\""),
-                               answer);
-}
-
-/* The sentence does not repeat what a list of choices shows or, in a narrow card, what the large
- * number shows. */
-static const char *solo_verdict_sentence(struct frame_context *frame, uint32_t index,
-                                         enum verdict verdict, const struct card *card)
-{
-    const struct model *model = frame->model;
-    enum language language = model->language;
-    int64_t number = flow_of(model)->guesses[index][0].number;
-    int64_t answer = flow_of(model)->counted[index].number;
-    const char *guess = value_with_unit(frame, index, number);
+    const int64_t number = flow_of(frame->model)->counted[index].number;
+    const char *answer = verdict_format_value(frame, index, number);
     const char *tolerance = question_tolerance(frame, index);
-    bool in_list = card->control == CONTROL_LIST && card->user == flow_question_at(model, index);
-    bool is_number = flow_question_at(model, index)->form == QUESTION_NUMBER;
-    /* The Korean badge before this sentence is already the word for "the answer". */
-    if (!is_number && verdict == VERDICT_RIGHT && language == LANGUAGE_KO)
-        return answer_text(frame, index);
-    if (!is_number && (in_list || verdict == VERDICT_RIGHT))
-        return answer_sentence(frame, index);
-    if (!is_number) /* Two long choices in one sentence would read as one quotation. */
-        return frame_context_print(
-            frame,
-            tr(language, UI_MUTED("Your guess:") " " UI_TEXT("%s") "\n" UI_MUTED("Answer:") " %s",
-               UI_MUTED("내 예측:") " " UI_TEXT("%s") "\n" UI_MUTED("정답:") " %s"),
-            guess, answer_text(frame, index));
-    if (verdict != VERDICT_RIGHT && model->columns < CANVAS_PHONE_COLUMNS &&
-        flow_at_result(model) && index == flow_first_question(model))
-        return frame_context_print(frame, tr(language, "You guessed %s.", "예측은 %s입니다."),
-                                   guess);
-    if (verdict != VERDICT_RIGHT)
-        return frame_context_print(
-            frame,
-            tr(language, "You guessed %s, but the answer is %s.", "예측은 %s, 실제는 %s입니다."),
-            guess, value_with_unit(frame, index, answer));
-    if (number == answer || !tolerance)
-        return frame_context_print(
-            frame,
-            tr(language, "You guessed %s, which is exactly right.", "예측한 %s 그대로입니다."),
-            guess);
-    return frame_context_print(
-        frame,
-        tr(language, "You guessed %s, which is within %s.", "예측은 %s, 오차 %s 이내입니다."),
-        guess, tolerance);
+    const struct question *question = flow_question_at(frame->model, index);
+    /* Watch does not repeat the question, so the author's label says what was measured. */
+    if (question->form == QUESTION_NUMBER && question->label)
+        answer = question_label_count(frame, number, question->label);
+
+    /* A percentage of zero allows no deviation. */
+    if (!has_guess || !tolerance || !number)
+        return answer;
+    return frame_context_print(frame,
+                               tr(frame->model->language, "%s " UI_MUTED("(tolerance %s)"),
+                                  "%s " UI_MUTED("(허용 오차 %s)")),
+                               answer, tolerance);
 }
 
-/* `prefix` distinguishes two questions of the same act. */
-static void judge_one_person(struct frame_context *frame, uint32_t index, const char *prefix,
-                             struct card *card)
+/* --- One learner ------------------------------------------------------------------------------ */
+
+static void verdict_append_solo(struct text *to, struct frame_context *frame, uint32_t index)
 {
     const struct model *model = frame->model;
     const struct guess *guess = &flow_of(model)->guesses[index][0];
-    enum verdict verdict = flow_judge(model, index, guess->number);
-    const char *miss = miss_sentence(frame, index, guess->number);
-    const char *sentence = solo_verdict_sentence(frame, index, verdict, card);
-    card_add_line(card,
-                  verdict_line(frame, verdict,
-                               frame_context_print(frame, "%s" UI_STRONG("%s"), prefix, sentence)));
-    card_add_text(card, miss);
+    struct guess_result result = {.verdict = GUESS_SKIPPED};
+    if (guess->locked)
+        result = (struct guess_result){GUESS_PENDING,
+                                       .guess = verdict_format_value(frame, index, guess->number)};
+
+    if (verdict_is_known(model, index)) {
+        if (!guess->locked || guess->number != flow_of(model)->counted[index].number)
+            result.answer = verdict_format_answer(frame, index, guess->locked);
+        if (guess->locked && flow_judge(model, index, guess->number) == VERDICT_RIGHT) {
+            result.verdict = GUESS_RIGHT;
+        } else if (guess->locked) {
+            result.verdict = GUESS_WRONG;
+            result.feedback = verdict_get_feedback(frame, index, guess->number);
+        }
+    }
+    guess_result_append(to, model, &result);
 }
 
-/* Returns "A", or "A, B and C", for the people in a bit set. */
-static const char *names_of(struct frame_context *frame, unsigned person_mask)
+/* --- A group ---------------------------------------------------------------------------------- */
+
+/* Returns "A, B" for the people in a bit set. */
+static const char *verdict_list_names(struct frame_context *frame, unsigned people)
 {
     const char *names = "";
-    for (uint32_t person = 0; person_mask >> person; person++) {
-        bool last = person_mask >> person == 1;
-        if (person_mask >> person & 1)
-            names = frame_context_print(frame, "%s%s%s", names,
-                                        !names[0] ? ""
-                                        : last    ? tr(frame->model->language, " and ", ", ")
-                                                  : ", ",
+    for (uint32_t person = 0; people >> person; person++)
+        if (people >> person & 1)
+            names = frame_context_print(frame, "%s%s%s", names, names[0] ? ", " : "",
                                         person_name(frame->model, person));
-    }
     return names;
 }
 
-static const char *correct_guess_sentence(struct frame_context *frame, uint32_t index,
-                                          unsigned person_mask)
+/* Appends "A, B: 100 orders   C: 120 orders", in which equal guesses appear once. */
+static void verdict_append_guesses(struct text *to, struct frame_context *frame, uint32_t index,
+                                   unsigned people)
+{
+    const struct guess *guesses = flow_of(frame->model)->guesses[index];
+    for (const char *gap = ""; people; gap = "   ") {
+        const int64_t number = guesses[__builtin_ctz(people)].number;
+        unsigned equal = 0;
+        for (uint32_t person = 0; people >> person; person++)
+            if (guesses[person].number == number)
+                equal |= people & 1U << person;
+        people &= ~equal;
+
+        text_printf(to, "%s" UI_YOU("%s:") " %s", gap, verdict_list_names(frame, equal),
+                    verdict_format_value(frame, index, number));
+    }
+}
+
+static void verdict_append_switches(struct text *to, struct frame_context *frame, uint32_t index,
+                                    unsigned right)
 {
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
-    const char *sentence =
-        frame_context_print(frame, UI_STRONG("%s") "%s", names_of(frame, person_mask),
-                            tr(model->language, " got it right.", " 님이 맞혔습니다."));
-    unsigned switched_mask = 0;
+    unsigned switched = 0;
     for (uint32_t person = 0; flow->second[index] && person < flow->people; person++) {
         const struct guess *first = &flow->first[index][person];
-        if (person_mask >> person & 1 && first->locked &&
-            flow_judge(model, index, first->number) != VERDICT_RIGHT)
-            switched_mask |= 1u << person;
+        if (first->locked && flow_judge(model, index, first->number) != VERDICT_RIGHT)
+            switched |= right & 1U << person;
     }
-    if (!switched_mask)
-        return sentence;
-    return frame_context_print(frame,
-                               tr(model->language,
-                                  "%s %s switched to this answer after the discussion.",
-                                  "%s %s 님은 토론 뒤에 예측을 바꿨습니다."),
-                               sentence, names_of(frame, switched_mask));
+
+    if (switched)
+        text_printf(to,
+                    tr(model->language, "   " UI_MUTED("%s switched after the discussion."),
+                       "   " UI_MUTED("%s 님은 토론 뒤에 바꿨습니다.")),
+                    verdict_list_names(frame, switched));
 }
 
-/* People with the same verdict and the same misconception share a line. The correct guesses come
- * first. */
-static void judge_group(struct frame_context *frame, uint32_t index, const char *prefix,
-                        struct card *card)
+/* People with the same misconception share a line and its feedback. */
+static void verdict_append_misses(struct text *to, struct frame_context *frame, uint32_t index,
+                                  unsigned wrong)
+{
+    const struct model *model = frame->model;
+    const struct guess *guesses = flow_of(model)->guesses[index];
+    while (wrong) {
+        const int64_t number = guesses[__builtin_ctz(wrong)].number;
+        const char *feedback = verdict_get_feedback(frame, index, number);
+        unsigned same = 0;
+        for (uint32_t person = 0; wrong >> person; person++)
+            if (flow_miss(model, index, guesses[person].number) == flow_miss(model, index, number))
+                same |= wrong & 1U << person;
+        wrong &= ~same;
+
+        text_add(to, "\n" UI_WARN("×") " ");
+        verdict_append_guesses(to, frame, index, same);
+        if (feedback)
+            text_printf(to, "\n%s", feedback);
+    }
+}
+
+static void verdict_append_group(struct text *to, struct frame_context *frame, uint32_t index)
 {
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
-    const struct guess *guesses = flow->guesses[index];
-    unsigned remaining_mask = 0, correct_mask = 0;
+    unsigned guessed = 0, right = 0;
     for (uint32_t person = 0; person < flow->people; person++) {
-        bool is_right = flow_judge(model, index, guesses[person].number) == VERDICT_RIGHT;
-        *(is_right ? &correct_mask : &remaining_mask) |= (unsigned)guesses[person].locked << person;
+        const struct guess *guess = &flow->guesses[index][person];
+        guessed |= (unsigned)guess->locked << person;
+        if (guess->locked && flow_judge(model, index, guess->number) == VERDICT_RIGHT)
+            right |= 1U << person;
     }
-    if (correct_mask)
-        card_add_line(card, verdict_line(frame, VERDICT_RIGHT,
-                                         frame_context_print(
-                                             frame, "%s%s", prefix,
-                                             correct_guess_sentence(frame, index, correct_mask))));
-    if (prefix[0] || !correct_mask)
-        card_add_text(card, frame_context_print(frame, "%s" UI_STRONG("%s"), prefix,
-                                                answer_sentence(frame, index)));
-    while (remaining_mask) {
-        int64_t number = guesses[__builtin_ctz(remaining_mask)].number;
-        enum verdict verdict = flow_judge(model, index, number);
-        const char *miss = miss_sentence(frame, index, number);
-        unsigned same_mask = 0;
-        for (uint32_t person = 0; person < flow->people; person++)
-            if (flow_judge(model, index, guesses[person].number) == verdict &&
-                flow_miss(model, index, guesses[person].number) == flow_miss(model, index, number))
-                same_mask |= remaining_mask & 1u << person;
-        remaining_mask &= ~same_mask;
-        const char *text =
-            frame_context_print(frame, UI_STRONG("%s") "%s%s", names_of(frame, same_mask),
-                                miss ? ": " : "", miss ? miss : "");
-        card_add_line(card, verdict_line(frame, verdict, text));
+    if (!verdict_is_known(model, index)) {
+        verdict_append_guesses(to, frame, index, guessed);
+        return;
     }
+
+    guess_result_append(to, model,
+                        &(struct guess_result){
+                            GUESS_SKIPPED, .answer = verdict_format_answer(frame, index, guessed)});
+    if (right) {
+        text_add(to, "\n" UI_GOOD("✓") " ");
+        verdict_append_guesses(to, frame, index, right);
+        verdict_append_switches(to, frame, index, right);
+    }
+    verdict_append_misses(to, frame, index, guessed & ~right);
 }
 
-/* The result does not repeat the questions, so a question about one scenario is labelled with
- * that scenario's name. */
-static const char *question_prefix(struct frame_context *frame, uint32_t index)
+/* --- The questions of an act ------------------------------------------------------------------ */
+
+/* Watch does not repeat the questions, so one about a single case is labelled with that case. */
+static const char *verdict_label_question(struct frame_context *frame, uint32_t index)
 {
     for (unsigned side = 0; frame->sides > 1 && side < frame->sides; side++)
-        if (frame->questions[side].question == flow_question_at(frame->model, index) &&
-            frame->model->columns >= CANVAS_PHONE_COLUMNS)
-            return frame_context_print(frame, UI_MUTED("%s:") " ", frame->case_names[side]);
-    return frame_context_print(frame, UI_MUTED("%s%u") "  ",
-                               tr(frame->model->language, "Q", "질문 "), index + 1);
+        if (frame->questions[side].question == flow_question_at(frame->model, index))
+            return frame->case_names[side];
+    return frame_context_print(frame, tr(frame->model->language, "Question %u", "질문 %u"),
+                               index + 1);
 }
 
-const char *verdict_tolerance(struct frame_context *frame, uint32_t index)
+void verdict_append(struct text *to, struct frame_context *frame)
 {
     const struct model *model = frame->model;
-    const struct guess *guess = &flow_of(model)->guesses[index][0];
-    const char *tolerance = flow_question_count(model) ? question_tolerance(frame, index) : NULL;
-    if (!tolerance ||
-        (flow_of(model)->people == 1 &&
-         (!guess->locked || flow_judge(model, index, guess->number) == VERDICT_RIGHT)))
-        return NULL;
-    return frame_context_print(
-        frame, tr(model->language, "within %s counts as right", "오차 %s 이내면 정답"), tolerance);
-}
-
-uint32_t verdict_count(const struct model *model)
-{
-    uint32_t count = 0;
+    uint32_t asked_count = 0;
     for (uint32_t i = 0; i < flow_question_count(model); i++)
-        count += flow_asks(model, i);
-    return count;
-}
+        asked_count += flow_asks(model, i);
 
-void verdict_other_guesses(struct frame_context *frame, uint32_t shown_index, struct card *card)
-{
-    const struct model *model = frame->model;
-    for (uint32_t i = 0; flow_of(model)->people == 1 && i < flow_question_count(model); i++) {
-        const struct guess *guess = &flow_of(model)->guesses[i][0];
-        const char *quote = flow_question_at(model, i)->form == QUESTION_NUMBER ? "" : "\"";
-        if (i != shown_index && flow_asks(model, i) && guess->locked)
-            card_add_text(
-                card, frame_context_print(
-                          frame,
-                          tr(model->language,
-                             UI_MUTED("Your guess for question %u%s:") " " UI_YOU("%s%s%s"),
-                             UI_MUTED("질문 %u%s의 내 예측:") " " UI_YOU("%s%s%s")),
-                          i + 1,
-                          frame->sides > 1
-                              ? frame_context_print(
-                                    frame, tr(model->language, " (%s)", "(%s)"),
-                                    frame->case_names[flow_side(frame, flow_question_at(model, i))])
-                              : "",
-                          quote, value_with_unit(frame, i, guess->number), quote));
-    }
-}
-
-void verdict_lines(struct frame_context *frame, int columns, struct card *card)
-{
-    const struct model *model = frame->model;
-    const struct flow *flow = flow_of(model);
-    uint32_t question_count = verdict_count(model);
+    const char *separator = "";
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
-        if (!flow_asks(model, i))
+        char lines[4 * PROSE_BYTES] = "";
+        if (flow_asks(model, i) && flow_of(model)->people > 1)
+            verdict_append_group(&TEXT(lines), frame, i);
+        else if (flow_asks(model, i))
+            verdict_append_solo(&TEXT(lines), frame, i);
+        if (!lines[0])
             continue;
-        const char *prefix = question_count > 1 ? question_prefix(frame, i) : "";
-        if (card->line_count > 0 && flow->people == 1 && model->columns >= CANVAS_PHONE_COLUMNS)
-            card_add_text(card, " "); /* A blank row separates two verdicts. */
-        if (!flow->counted_known[i]) {
-            card_add_text(card, question_text(frame, i, columns));
-        } else if (flow->people > 1) {
-            judge_group(frame, i, prefix, card);
-        } else if (flow->guesses[i][0].locked) {
-            judge_one_person(frame, i, prefix, card);
-        } else {
-            card_add_text(card, frame_context_print(frame, "%s" UI_STRONG("%s"), prefix,
-                                                    answer_sentence(frame, i)));
-        }
+
+        text_add(to, separator);
+        if (asked_count > 1)
+            text_printf(to, UI_MUTED("%s") "  ", verdict_label_question(frame, i));
+        text_add(to, lines);
+        separator = "\n";
     }
 }

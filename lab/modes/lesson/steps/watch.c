@@ -7,19 +7,13 @@
 #include "lab/app/view/picture.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/modes/lesson/flow/flow.h"
+#include "lab/modes/lesson/flow/prose_words.h"
+#include "lab/modes/lesson/steps/question.h"
 #include "lab/modes/lesson/steps/screen.h"
 #include "lab/modes/lesson/steps/verdict.h"
 
-#define LABEL_COLUMNS     14 /* A longer label may wrap. */
-#define MIN_LABEL_COLUMNS 10
-
-/* The large number, with up to three lines beside it. */
-struct counter {
-    const char *digits;
-    enum style style;
-    const char *scenario_name, *label, *note;
-    bool enlarged, as_text; /* The number takes the largest form that leaves room for its label. */
-};
+/* This room is kept beside a guess, so that the counter stays on its line as it grows. */
+#define COUNTER_COLUMNS 44
 
 /* --- The counter ------------------------------------------------------------------------------ */
 
@@ -40,19 +34,6 @@ static const char *unit_label(const struct model *model, uint32_t index, int64_t
     return word_counted(model->language, unit, number);
 }
 
-static const char *result_note(struct frame_context *context, uint32_t index,
-                               const struct running_count *current, int64_t answer)
-{
-    const struct model *model = context->model;
-    const struct whole *total = &ended_of(model)->wholes[index];
-    const char *note = question_final_note(model, index, current);
-    if (note)
-        return note;
-    return total->kind != WHOLE_NONE && answer > 0 && answer == total->number
-               ? tr(model->language, "all of them", "전부")
-               : NULL;
-}
-
 /* A question whose choices are the scenarios is not about one of them. */
 static const char *counter_scenario(const struct frame_context *context,
                                     const struct question *question)
@@ -65,102 +46,93 @@ static const char *counter_scenario(const struct frame_context *context,
     return name;
 }
 
-/* Returns false if the question has nothing to count. */
-static bool fill_watch_counter(struct frame_context *context, uint32_t index,
-                               struct counter *counter, struct card *card)
+/* The result shows the worst moment, at which the count may not be final yet. */
+static const char *get_counter_note(const struct model *model, uint32_t index,
+                                    const struct running_count *current, const int64_t *final)
+{
+    const struct flow *flow = flow_of(model);
+    const struct question *question = flow_question_at(model, index);
+    const bool is_total = flow_counts_total(question);
+    if (!final) {
+        const bool is_own = question->form == QUESTION_NUMBER || question->counter[0];
+        return is_own && is_total && !current->provisional
+                   ? tr(model->language, "so far", "현재까지")
+                   : NULL;
+    }
+
+    if (flow->worst_ns == flow->end_ns ||
+        (current->known && !current->provisional && current->number == *final))
+        return NULL;
+    if (is_total)
+        return tr(model->language, "in the whole run", "실행 전체 기준");
+    return tr(model->language, "final value", "최종 값");
+}
+
+static const char *get_counter_label(const struct model *model, uint32_t index,
+                                     const struct running_count *current, const int64_t *final)
+{
+    const struct question *question = flow_question_at(model, index);
+    if (question->label && (final || !current->provisional))
+        return question->label;
+    if (current->known && current->label[0] && !(final && current->provisional))
+        return current->label;
+    return unit_label(model, index, final ? *final : current->number);
+}
+
+static bool result_quotes_counter(const struct model *model, const struct question *question)
+{
+    const enum lesson_step step = flow_run_step(model);
+    const struct annotation *result =
+        lesson_result_caption(flow_text(model), step, flow_part(model, step));
+    char placeholder[sizeof question->counter + 2];
+    text_printf(&TEXT(placeholder), "{%s}", question->counter);
+    return result && (strstr(result->text, placeholder) ||
+                      (result->detail && strstr(result->detail, placeholder)));
+}
+
+/* Appends the figure that the question is about, such as "1,200 orders lost", if it has one. */
+static void append_counter(struct text *to, struct frame_context *context, uint32_t index)
 {
     const struct model *model = context->model;
     const struct question *question = flow_question_at(model, index);
-    struct running_count current = flow_tally(context, index);
-    bool is_number = question->form == QUESTION_NUMBER;
-    int64_t final = 0;
-    bool is_final = flow_at_result(model) && flow_tally_final(model, index, &final);
-    bool known = is_final || current.known;
-    int64_t number = is_final ? final : current.number;
+    const struct running_count current = flow_tally(context, index);
+    const bool is_number = question->form == QUESTION_NUMBER;
+    int64_t number = current.number, last;
+    const int64_t *final = NULL;
+    if (flow_at_result(model) && flow_tally_final(model, index, &last)) {
+        final = &last;
+        number = last;
+    }
+
+    /* The result line already has the answer of a numeric question. */
+    if (final && (is_number || result_quotes_counter(model, question)))
+        return;
     if (!is_number && !question->counter[0] &&
         !(current.known && (current.label[0] || question->label)))
-        return false;
-    const char *tally_label =
-        current.known && !(is_final && current.provisional) ? current.label : "";
-    *counter = (struct counter){.digits = known ? frame_context_count(context, number) : "",
-                                .style = is_final && (current.provisional || !current.known)
-                                             ? flow_tally_style(context, index, number)
-                                             : current.style,
-                                .scenario_name = counter_scenario(context, question),
-                                .label = question->label && (is_final || !current.provisional)
-                                             ? question->label
-                                         : tally_label[0] ? tally_label
-                                                          : unit_label(model, index, number)};
-    if (is_final)
-        counter->note = result_note(context, index, &current, final);
-    else if ((is_number || question->counter[0]) && !current.provisional &&
-             flow_counts_total(question))
-        counter->note = tr(model->language, "so far", "현재까지");
-    if (!known) {
-        counter->label = current.label[0] ? current.label
-                                          : tr(model->language, "not measured yet", "아직 측정 전");
-        counter->style = STYLE_MUTED;
-        counter->note = NULL;
+        return;
+    if (!final && !current.known) {
+        text_printf(to, UI_MUTED("%s"),
+                    current.label[0] ? current.label
+                                     : tr(model->language, "not measured yet", "아직 측정 전"));
+        return;
     }
-    question_bar(context, index, card);
-    card->bar.value = known ? number : UI_NO_VALUE;
-    card->bar.style = counter->style;
-    return true;
+
+    enum style style = current.style;
+    if (final && (current.provisional || !current.known))
+        style = flow_tally_style(context, index, number);
+    const char *scenario = counter_scenario(context, question);
+    const char *label = get_counter_label(model, index, &current, final);
+    const char *note = get_counter_note(model, index, &current, final);
+
+    if (scenario)
+        text_printf(to, "%s: ", scenario);
+    text_printf(to, UI_STYLED("%s"), UI_LETTER(style),
+                question_label_count(context, number, label));
+    if (note)
+        text_printf(to, " " UI_MUTED("(%s)"), note);
 }
 
-static int digits_width(const struct canvas *canvas, const struct counter *counter)
-{
-    int width = counter->as_text ? ui_width(counter->digits)
-                                 : canvas_digits_width(counter->digits, counter->enlarged);
-    return width ? width + 2 + 2 * canvas->large : 0;
-}
-
-/* The label has priority, because it contains the unit. The note and the scenario name use the
- * remaining rows. */
-static void draw_counter(struct frame_context *context, struct canvas *canvas, struct rect area,
-                         const void *user)
-{
-    const struct counter *counter = user;
-    int indent = digits_width(canvas, counter), columns = area.columns - indent;
-    int column = area.column + indent, rows = ui_paragraph_rows(columns, counter->label);
-    int left = area.column + 2 * canvas->large;
-    (void)context;
-    if (counter->as_text)
-        ui_text(canvas, area.row + 1, left, 0, counter->style | STYLE_BOLD, counter->digits);
-    else
-        canvas_digits(canvas, area.row, left, counter->style, counter->digits, counter->enlarged);
-    const char *note = rows < area.rows ? UI_FIT(columns, counter->note) : "";
-    int below = (note[0] != 0) + (counter->scenario_name != NULL);
-    int row = area.row + ui_max(0, area.rows - rows - ui_max(below, rows == 1));
-    ui_paragraph(canvas, (struct rect){row, column, ui_min(rows, area.rows), columns}, 0,
-                 counter->style | STYLE_BOLD, counter->label);
-    ui_text(canvas, row + rows, column, 0, STYLE_MUTED, note);
-    row += rows + (note[0] != 0);
-    if (row < area.row + area.rows && counter->scenario_name)
-        ui_text_ellipsis(canvas, row, column, column + columns, STYLE_TEXT, counter->scenario_name);
-}
-
-static void add_counter(const struct model *model, const struct canvas *canvas,
-                        struct counter *counter, struct card *card)
-{
-    int text = ui_max(ui_width(counter->label), ui_width(counter->note));
-    int columns = frame_card_columns(canvas);
-    int max_digits_width = columns - ui_min(ui_width(counter->label), MIN_LABEL_COLUMNS);
-    counter->enlarged = lessons_of(model)->is_presenting && !canvas->phone;
-    counter->enlarged = counter->enlarged && digits_width(canvas, counter) <= max_digits_width;
-    counter->as_text =
-        digits_width(canvas, counter) > max_digits_width || digits_width(canvas, counter) == 0;
-    int digits = digits_width(canvas, counter);
-    int limit = canvas->phone || counter->enlarged ? columns : columns / 2 + 6;
-    text = ui_max(text, ui_width(counter->scenario_name));
-    card->control = CONTROL_NUMBER;
-    card->control_rows = counter->enlarged ? CANVAS_ENLARGED_ROWS : CANVAS_DIGIT_ROWS;
-    card->control_columns = ui_min(digits + text, ui_max(limit, digits + LABEL_COLUMNS));
-    card->draw_control = draw_counter;
-    card->user = counter;
-}
-
-/* --- The card --------------------------------------------------------------------------------- */
+/* --- The screen ------------------------------------------------------------------------------- */
 
 /* A review explains its answer in the paragraphs after its question. */
 static const char *review_caption(struct frame_context *context)
@@ -191,116 +163,69 @@ static const char *next_review(struct frame_context *context)
         days);
 }
 
-static void fill_result_card(struct frame_context *context, const struct canvas *canvas,
-                             struct card *card)
+static void fill_watch_buttons(const struct model *model, const struct canvas *canvas,
+                               struct ui_button buttons[2])
 {
-    enum language language = context->model->language;
-    card->frame.title = tr(language, "Result", "결과");
-    card->buttons[0] = (struct ui_button){.key = "Enter",
-                                          .label = flow_skips_why(context->model)
-                                                       ? tr(language, "See the answer", "답변 보기")
-                                                       : tr(language, "See why", "해설 보기")};
-    card->buttons[1] = (struct ui_button){
-        .key = "v",
-        .label = canvas->phone ? tr(language, "Replay", "다시 보기")
-                               : tr(language, "Replay slowly", "느리게 다시 보기")};
-    const char *tolerance = verdict_tolerance(context, counter_question(context->model));
-    verdict_lines(context, frame_card_columns(canvas), card);
-    if (!canvas->phone)
-        card->frame.tag = tolerance;
-    else if (tolerance) /* No row of a phone has room for it beside other text. */
-        card_add_text(card, frame_context_print(context, UI_MUTED("%s"), tolerance));
-    if (flow_of(context->model)->mode != FLOW_REVIEW)
-        return;
-    card->frame.caption = review_caption(context);
-    card->frame.optional_caption = false;
-    card_add_text(card, next_review(context));
-    card->buttons[0].label = tr(language, "Done", "완료");
-    card->buttons[1] =
-        (struct ui_button){.key = "o", .label = tr(language, "Open the lesson", "강의 열기")};
-}
+    const enum language language = model->language;
+    buttons[0] = (struct ui_button){"Enter", tr(language, "See why", "해설 보기"), .primary = true};
+    buttons[1] =
+        (struct ui_button){"v", .label = tr(language, "Replay slowly", "느리게 다시 보기")};
 
-/* Returns as many sentences of the facts as fit in one row. */
-static const char *leading_facts(struct frame_context *context, int columns)
-{
-    const char *facts = frame_facts(context), *fitting = NULL;
-    for (const char *end = facts; *(end += lesson_sentence_length(end)); end++) {
-        const char *candidate = frame_context_print(context, "%.*s", (int)(end - facts), facts);
-        if (ui_width(candidate) > columns)
-            break;
-        fitting = candidate;
+    if (!flow_of(model)->ended) {
+        buttons[0].label = tr(language, "Skip to the result", "결과 바로 보기");
+        buttons[1] = (struct ui_button){"Space", .label = tr(language, "Resume", "재개")};
+        if (drive_moving(&model->drive))
+            buttons[1].label = tr(language, "Pause", "일시 정지");
+    } else if (flow_of(model)->mode == FLOW_REVIEW) {
+        buttons[0].label = tr(language, "Done", "완료");
+        buttons[1] = (struct ui_button){"o", .label = tr(language, "Open the lesson", "강의 열기")};
+    } else {
+        if (flow_skips_why(model))
+            buttons[0].label = tr(language, "See the answer", "답변 보기");
+        if (canvas->phone)
+            buttons[1].label = tr(language, "Replay", "다시 보기");
     }
-    return fitting;
 }
 
-static void fill_running_card(struct frame_context *context, const struct canvas *canvas,
-                              uint32_t index, struct card *card)
+/* While the run plays, the counter is beside the guess, which it approaches. */
+static void append_guesses_and_counter(struct text *to, struct frame_context *context, int columns)
 {
-    const struct model *model = context->model;
-    enum language language = model->language;
-    bool moving = drive_moving(&model->drive);
-    card->frame.is_passive = true;
-    card->frame.title =
-        moving ? tr(language, "Running", "실행 중") : tr(language, "Paused", "일시 정지");
-    card->buttons[0] = (struct ui_button){
-        .key = "Enter", .label = tr(language, "Skip to the result", "결과로 건너뛰기")};
-    card->buttons[1] = (struct ui_button){.key = "Space",
-                                          .label = moving ? tr(language, "Pause", "일시 정지")
-                                                          : tr(language, "Resume", "계속")};
-    if (!flow_question_count(model))
+    char counter[PROSE_BYTES] = "";
+    if (!flow_question_count(context->model))
         return;
-    const struct guess *guess = &flow_of(model)->guesses[index][0];
-    verdict_other_guesses(context, index, card); /* The question stays next to its own number. */
-    const char *prefix =
-        card->line_count
-            ? frame_context_print(
-                  context, tr(language, UI_MUTED("Question %u:") " ", UI_MUTED("질문 %u:") " "),
-                  index + 1)
-            : "";
-    /* Code does not show the load, and a large card has a spare row above its counter. */
-    if (canvas->large && card->control == CONTROL_NUMBER && !card->line_count &&
-        strcmp(context->picture->name, "code") == 0)
-        card_add_text(card, leading_facts(context, frame_card_columns(canvas)));
-    card_add_text(
-        card, frame_context_print(
-                  context, "%s%s", prefix,
-                  question_text(context, index, frame_card_columns(canvas) - ui_width(prefix))));
-    if (card->control == CONTROL_NUMBER && !card->bar.max && flow_of(model)->people == 1 &&
-        guess->locked)
-        card_add_text(card, frame_context_print(context, UI_YOU("%s") " %s",
-                                                tr(language, "Your guess:", "내 예측:"),
-                                                question_value(context, index, guess->number)));
-}
+    verdict_append(to, context);
+    append_counter(&TEXT(counter), context, counter_question(context->model));
 
-/* Two verdicts already state their answers, so a small screen omits the counter. */
-static bool verdicts_fill_card(const struct model *model, const struct canvas *canvas)
-{
-    return flow_of(model)->ended && verdict_count(model) > 1 && canvas->rows < 30 &&
-           !canvas->phone && !lessons_of(model)->is_presenting;
+    const bool fits_beside = !flow_of(context->model)->ended && !strchr(to->at, '\n') &&
+
+                             ui_width(to->at) <= columns - COUNTER_COLUMNS;
+    if (to->used && counter[0])
+        text_add(to, fits_beside ? "   " : "\n");
+    text_add(to, counter);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context context; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
-    struct card card = {.frame.optional_caption = flow->ended};
-    struct counter counter;
+    const bool is_review_result = flow->ended && flow->mode == FLOW_REVIEW;
+    char caption[8 * PROSE_BYTES] = "";
+    struct text text = TEXT(caption);
+    struct frame_run run = {.caption = caption};
     struct lesson_chart chart;
-    uint32_t index = counter_question(model);
     flow_stage(&context, model);
-    card.frame.caption = timeline_caption(&context);
+
+    append_guesses_and_counter(&text, &context, page_body(canvas).columns);
+    if (text.used)
+        text_add(&text, flow->ended || canvas->large ? "\n\n" : "\n");
+    text_add(&text, is_review_result ? review_caption(&context) : timeline_caption(&context));
+
+    if (is_review_result)
+        run.footer = next_review(&context);
     if (lesson_chart_choose_for_watch(&chart, &context))
-        card.frame.chart = &chart;
-    bool shows_question = flow_question_count(model) > 0 && !verdicts_fill_card(model, canvas);
-    if (shows_question && fill_watch_counter(&context, index, &counter, &card))
-        add_counter(model, canvas, &counter, &card);
-    else if (shows_question)
-        question_list(&context, canvas, index, &card);
-    if (flow->ended)
-        fill_result_card(&context, canvas, &card);
-    else
-        fill_running_card(&context, canvas, index, &card);
-    card_draw(&context, canvas, &card);
+        run.chart = &chart;
+    fill_watch_buttons(model, canvas, run.buttons);
+    frame_draw_run(&context, canvas, &run);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */
@@ -403,7 +328,7 @@ static const struct action time_keys[] = {
 
 static const struct action keys[] = {
     {"Enter",
-     ON_LINE,
+     IN_HELP,
      {"skip to the result", "결과로 건너뛰기"},
      .call = flow_next,
      .here = is_running},

@@ -1,6 +1,7 @@
 /* Implements the screen of the Why step: its pages, buttons and keys. */
 #include "lab/modes/lesson/steps/why.h"
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/input/keys.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/steps/screen.h"
@@ -113,9 +114,8 @@ static void why_draw(const struct model *model, struct canvas *canvas)
     if (shown_page > 0)
         why_detail_lay_out(pager, &page);
     canvas_scrolls(canvas, page_count, 1);
-    /* The buttons follow the text, but a phone has its main button in the same place in all steps.
-     */
-    area.row = (canvas->phone ? end : used_end) + 1 + canvas->large;
+    area = button_row_get_area(canvas);
+    area.row += area.rows / 2;
     draw_buttons(&frame, canvas, area, shown_page, page_count,
                  canvas->phone && end - used_end >= TAP_ROWS);
 }

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/frame_context.h"
 #include "lab/modes/lesson/flow/flow.h"
@@ -130,7 +131,7 @@ static void values_draw(const struct model *model, struct canvas *canvas)
     static struct frame_context frame;
     char subject[PROSE_BYTES];
     struct rect area = lesson_header(model, canvas);
-    int bottom = area.row + area.rows, padded = canvas->large || canvas->phone;
+    const int bottom = button_row_get_area(canvas).row;
     frame_context_init(&frame, model);
     prose_format(&TEXT(subject), model, values_subject(model));
     const char *intro =
@@ -139,17 +140,14 @@ static void values_draw(const struct model *model, struct canvas *canvas)
                                "같은 시나리오를 원하는 값으로 실행해 보세요."),
                             subject);
     area.row += ui_paragraph(canvas, area, 0, STYLE_TEXT, intro) + 1;
-    area.rows =
-        ui_max(1, ui_min((int)values_of(model)->setting_count, bottom - area.row - 7 - 2 * padded));
+    area.rows = ui_max(1, ui_min((int)values_of(model)->setting_count, bottom - area.row - 5));
     settings_draw(&frame, canvas, area);
-    int row = area.row + area.rows + 1 + padded;
-    int column = ui_button(canvas, row, area.column,
-                           &(struct ui_button){"Enter", tr(model->language, "Run", "실행"),
-                                               .primary = true, .padded = padded});
-    ui_button(
-        canvas, row, column + 2,
-        &(struct ui_button){"Esc", tr(model->language, "Back", "돌아가기"), .padded = padded});
-    row += 2 + padded;
+    const struct ui_button buttons[] = {
+        {"Enter", tr(model->language, "Run", "실행"), .primary = true},
+        {"Esc", .label = tr(model->language, "Back", "돌아가기")}};
+    button_row_draw(canvas, buttons, 2);
+
+    int row = area.row + area.rows + 1;
     if (values_of(model)->original_known)
         ui_heading(canvas, row, area.column, area.columns, tr(model->language, "Results", "결과"),
                    NULL);

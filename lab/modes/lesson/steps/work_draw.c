@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/base/files/alloc.h"
 #include "lab/modes/lesson/flow/flow.h"
@@ -297,8 +298,7 @@ static void add_summary(struct text *to, const struct model *model, bool with_re
                     (unsigned)days);
 }
 
-static void draw_buttons(const struct model *model, struct canvas *canvas, int row,
-                         struct rect body)
+static void draw_buttons(const struct model *model, struct canvas *canvas, struct rect body)
 {
     const struct path_link next = flow_make_next_link(model);
     struct ui_button next_button = {
@@ -314,7 +314,7 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
     if (canvas->phone)
         lesson_phone_buttons(canvas, body, next_button, (struct ui_button){0});
     else
-        ui_button(canvas, row, ui_button(canvas, row, body.column, &next_button) + 2, &sandbox);
+        button_row_draw(canvas, (const struct ui_button[]){next_button, sandbox}, 2);
 }
 
 /* Draws the header and the footer, and returns the area between them. */
@@ -325,12 +325,11 @@ static struct rect draw_header_and_footer(const struct model *model, struct canv
     body.columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
     add_summary(&TEXT(summary), model, canvas->large);
     int rows = ui_paragraph_rows(body.columns, summary);
-    int button = body.row + body.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
-    int top = button - rows - (canvas->large ? 2 : canvas->phone);
+    int top = button_row_get_area(canvas).row - rows - canvas->large;
     ui_paragraph(canvas, (struct rect){top, body.column, rows, body.columns}, 0, STYLE_TEXT,
                  summary);
     if (!canvas->phone)
-        draw_buttons(model, canvas, button, body);
+        draw_buttons(model, canvas, body);
     body.rows = top - 1 - body.row;
     return body;
 }
@@ -351,7 +350,7 @@ void work_draw(const struct model *model, struct canvas *canvas)
     area = lesson_phone_row(canvas);
     if (hidden)
         page_scroll_button(canvas, &area, first < hidden ? "PgDn" : "Home", first == hidden);
-    draw_buttons(model, canvas, area.row, area);
+    draw_buttons(model, canvas, area);
 }
 
 uint32_t work_scroll_to_selection(const struct model *model)

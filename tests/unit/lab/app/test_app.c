@@ -29,7 +29,7 @@ static void an_open_lesson_changes_its_language_too(void **state)
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
     assert_shows(lab, "예측 › 관찰");
     type(lab, "L");
-    assert_shows(lab, "Guess›Watch");
+    assert_shows(lab, "Guess › Watch");
     assert_shows(lab, "A new Redis has");
     close_lab(lab);
 }

@@ -135,17 +135,7 @@ static void a_typed_guess_stays_visible_after_tab(void **state)
     close_lab(lab);
 }
 
-static int digit_cells(struct lab *lab)
-{
-    int cells = 0;
-    view_render(&lab->model, &lab->canvas);
-    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
-        cells += lab->canvas.cells[i].width == 1 && lab->canvas.cells[i].style == STYLE_BAD &&
-                 strstr("┏┓┗┛┣┫┃━█", lab->canvas.cells[i].bytes);
-    return cells;
-}
-
-static void p_draws_larger_on_a_large_screen(void **state)
+static void p_leaves_only_the_result_and_the_picture(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
@@ -154,16 +144,17 @@ static void p_draws_larger_on_a_large_screen(void **state)
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
     assert_true(flow_at_result(&lab->model));
-    int normal = digit_cells(lab);
+    assert_shows(lab, "Orders at risk");
     type(lab, "P");
-    assert_true(digit_cells(lab) > normal + 30);
+    assert_hides(lab, "Orders at risk");
+    assert_shows(lab, "Redis memory");
     close_lab(lab);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(p_draws_larger_on_a_large_screen),
+        cmocka_unit_test(p_leaves_only_the_result_and_the_picture),
         cmocka_unit_test(the_prompt_can_be_opened_over_a_report),
         cmocka_unit_test(a_message_lasts_until_the_next_key),
         cmocka_unit_test(each_question_has_its_own_hint),

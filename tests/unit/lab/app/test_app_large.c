@@ -181,22 +181,22 @@ static void the_first_lesson_uses_the_available_space(void **state)
         struct lab *lab = open_lab(language);
         check_sizes(lab, 15);
         open_lesson_at_guess(lab, lesson_numbered(lab, 1));
-        check_sizes(lab, 33); /* Guess leaves the rows below its card empty. */
+        check_sizes(lab, 40); /* As in a topic, the rows below the answer are empty. */
         type(lab, "40000");
         press(lab, KEY_CODE_ENTER);
         assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
+        pass(lab, 5 * SECOND_NS); /* The card's plot starts empty. */
         check_sizes(lab, 15);
         pass_all(lab);
         check_sizes(lab, 15);
         press(lab, KEY_CODE_ENTER);
         assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
-        check_sizes(lab, 33);
+        check_sizes(lab, 35); /* The buttons are at the bottom, as on every screen. */
         close_lab(lab);
     }
 }
 
-/* During Watch, the large number is the one that the question asked for. */
-static void the_metric_of_the_question_is_drawn_large(void **state)
+static void the_result_is_one_line_on_the_largest_screen(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -205,10 +205,7 @@ static void the_metric_of_the_question_is_drawn_large(void **state)
     type(lab, "100");
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
-    assert_shows(lab, "█  █ ▀▀▀▄   ▀▀▀▄ ▀▀▀█ █  █"); /* 42,274 */
-    assert_shows(lab, "▀▀▀█ ▄▀▀    ▄▀▀   ▄▀  ▀▀▀█");
-    assert_shows(lab, "   ▀ ▀▀▀▀ █ ▀▀▀▀  ▀      ▀");
-    assert_shows(lab, "You guessed 100 orders");
+    assert_shows(lab, "× Your guess: 100 orders   ✓ Answer: 42,274 orders");
     close_lab(lab);
 }
 
@@ -220,7 +217,7 @@ int main(void)
         cmocka_unit_test(the_history_follows_a_rewind),
         cmocka_unit_test(each_variant_has_its_own_history),
         cmocka_unit_test(the_first_lesson_uses_the_available_space),
-        cmocka_unit_test(the_metric_of_the_question_is_drawn_large),
+        cmocka_unit_test(the_result_is_one_line_on_the_largest_screen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

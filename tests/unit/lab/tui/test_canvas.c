@@ -93,7 +93,7 @@ static void outside_nothing_is_written(void **state)
     assert_int_equal(canvas_write(canvas, 0, 40, 0, STYLE_TEXT, "x"), 40);
     assert_int_equal(canvas_write(canvas, 0, -3, 0, STYLE_TEXT, "x"), -3);
     canvas_write(canvas, 6, 36, 0, STYLE_TEXT, "끝에서 잘림");
-    canvas_digits(canvas, 7, 39, STYLE_TEXT, "8", false);
+    canvas_digits(canvas, 7, 39, STYLE_TEXT, "8");
     for (int row = 0; row < 6; row++)
         assert_row(canvas, row, "");
 }
@@ -245,12 +245,12 @@ static void a_unit_stays_with_its_number(void **state)
 static void digits_are_three_rows(void **state)
 {
     struct canvas *canvas = *state;
-    assert_int_equal(canvas_digits(canvas, 0, 0, STYLE_STRONG, "10,234", false), 26);
+    assert_int_equal(canvas_digits(canvas, 0, 0, STYLE_STRONG, "10,234"), 26);
     assert_row(canvas, 0, " ▄█  ▄▀▀▄   ▀▀▀▄ ▀▀▀▄ █  █");
     assert_row(canvas, 1, "  █  █  █   ▄▀▀   ▀▀▄ ▀▀▀█");
     assert_row(canvas, 2, " ▀▀▀  ▀▀  █ ▀▀▀▀ ▀▀▀     ▀");
     canvas_clear(canvas);
-    canvas_digits(canvas, 0, 0, STYLE_TEXT, "56.789", false);
+    canvas_digits(canvas, 0, 0, STYLE_TEXT, "56.789");
     assert_row(canvas, 0, "█▀▀▀ ▄▀▀    ▀▀▀█ ▄▀▀▄ ▄▀▀▄");
     assert_row(canvas, 1, "▀▀▀▄ █▀▀▄    ▄▀  ▄▀▀▄  ▀▀█");
     assert_row(canvas, 2, "▀▀▀   ▀▀  ▀  ▀    ▀▀   ▀▀");
@@ -260,7 +260,7 @@ static void digits_in_ascii_are_lines(void **state)
 {
     struct canvas *canvas = *state;
     canvas->ascii = true;
-    canvas_digits(canvas, 0, 1, STYLE_STRONG, "400", false);
+    canvas_digits(canvas, 0, 1, STYLE_STRONG, "400");
     assert_row(canvas, 0, "       _    _");
     assert_row(canvas, 1, " |_|  | |  | |");
     assert_row(canvas, 2, "   |  |_|  |_|");
@@ -270,28 +270,22 @@ static void digits_in_ascii_are_lines(void **state)
 static void a_zero_alone_is_round(void **state)
 {
     struct canvas *canvas = *state;
-    assert_int_equal(canvas_digits(canvas, 0, 0, STYLE_TEXT, "0", false), 4);
+    assert_int_equal(canvas_digits(canvas, 0, 0, STYLE_TEXT, "0"), 4);
     assert_row(canvas, 0, "▄▀▀▄");
     assert_row(canvas, 1, "█  █");
     assert_row(canvas, 2, " ▀▀");
-    canvas->ascii = true;
-    assert_int_equal(canvas_digits(canvas, 3, 0, STYLE_TEXT, "0", true), 8);
-    assert_row(canvas, 3, "  ####");
-    assert_row(canvas, 4, "##    ##");
-    assert_row(canvas, 6, "##    ##");
-    assert_row(canvas, 7, "  ####");
 }
 
 static void digits_without_room_are_text(void **state)
 {
     struct canvas *canvas = *state;
-    assert_int_equal(canvas_digits(canvas, 0, 19, STYLE_TEXT, "42,298", false), 25);
+    assert_int_equal(canvas_digits(canvas, 0, 19, STYLE_TEXT, "42,298"), 25);
     assert_row(canvas, 0, "");
     assert_row(canvas, 1, "                   42,298");
     assert_true(canvas->cells[canvas->columns + 19].bold);
-    assert_int_equal(canvas_digits(canvas, 2, 0, STYLE_TEXT, "40k", false), 3);
+    assert_int_equal(canvas_digits(canvas, 2, 0, STYLE_TEXT, "40k"), 3);
     assert_row(canvas, 3, "40k");
-    assert_int_equal(canvas_digits(canvas, 4, 36, STYLE_TEXT, "42,298", false), 36);
+    assert_int_equal(canvas_digits(canvas, 4, 36, STYLE_TEXT, "42,298"), 36);
     assert_row(canvas, 5, "");
 }
 

@@ -134,16 +134,16 @@ static void several_people_guess_and_share_their_verdicts(void **state)
         type(lab, guesses[i]);
         press(lab, KEY_CODE_TAB);
     }
-    assert_shows(lab, "D is guessing");
+    assert_shows(lab, "D  Type a number");
     press(lab, KEY_CODE_ENTER); /* D has typed nothing, and so is not there. */
     assert_int_equal(flow_of(&lab->model)->people, 3);
     for (size_t i = 0; i < 3; i++)
         guess(lab, "2");
     to_its_end(lab);
-    assert_shows(lab, "A got it right.");
-    assert_shows(lab, "B and C: You may have assumed: only the last seconds are gone");
-    assert_shows(lab, "A, B and C got it right.");
-    assert_shows(lab, "C 2,000");
+    assert_shows(lab, "✓ A: 5,000 orders");
+    assert_shows(lab, "× B: 100 orders   C: 2,000 orders");
+    assert_shows(lab, "You may have assumed: only the last seconds are gone");
+    assert_shows(lab, "✓ A, B, C: None at all");
     close_lab(lab);
     folder_close(&folder);
 }
@@ -167,9 +167,9 @@ static void components_are_marked_by_digit_and_by_space(void **state)
     ask_a_map(&folder, "cache,redis-1,app-1");
     struct lab *lab = open_at(LANGUAGE_EN, 1);
     const struct flow *flow = flow_of(&lab->model);
-    assert_shows(lab, "3  [ ] app-1");
+    assert_shows(lab, "3 [ ] app-1");
     type(lab, "3x1");
-    assert_shows(lab, "3  [x] app-1");
+    assert_shows(lab, "3 [✓] app-1");
     assert_string_equal(flow->guesses[0][0].field.text, "cache,app-1");
     type(lab, " ");
     press(lab, KEY_CODE_DOWN);
@@ -179,8 +179,8 @@ static void components_are_marked_by_digit_and_by_space(void **state)
     guess(lab, "2");
     to_its_end(lab);
     assert_int_equal(flow->counted[0].number, 1);
-    assert_shows(lab, "cache ✓");
-    assert_shows(lab, "app-1  ◀ your guess");
+    assert_shows(lab, "✓ Answer: cache");
+    assert_shows(lab, "× Your guess: redis-1, app-1");
     assert_shows(lab, "it got an OK, so it was stored");
     close_lab(lab);
     folder_close(&folder);
@@ -225,7 +225,7 @@ static void the_sandbox_has_the_healthy_system_and_escape_returns(void **state)
     pass_all(lab);
     assert_true(flow->step == STEP_WATCH && flow_at_result(&lab->model));
     assert_int_equal(flow->counted[0].number, answer);
-    assert_shows(lab, "Too low");
+    assert_shows(lab, "× Your guess");
     type(lab, "sq");
     assert_ptr_equal(lab->model.screen, screens[0]);
     assert_null(lessons_of(&lab->model)->sandbox.flow.lesson);

@@ -36,12 +36,12 @@ static void guess_shows_only_the_facts_and_the_question(void **state)
     assert_shows(lab, "How many are gone?");
     assert_shows(lab, "question 1 of 2");
     assert_shows(lab, "h hint");
-    assert_hides(lab, "counts as right"); /* The tolerance and the timeline hint at the answer. */
+    assert_hides(lab, "tolerance"); /* The tolerance and the timeline hint at the answer. */
     assert_hides(lab, "Power cut at 10 s");
     assert_hides(lab, "failed");
     assert_true(canvas_resize(&lab->canvas, 24, 80));
     guess(lab, "1");
-    assert_shows(lab, "2  None at all");
+    assert_shows(lab, "2 None at all");
     type(lab, "2");
     assert_shows(lab, "Enter  Cut the power");
     close_lesson(lab);
@@ -156,18 +156,13 @@ static void watch_starts_at_zero_and_says_what_happens(void **state)
     guess(lab, "2");
     assert_int_equal(now_ns(lab), 0);
     assert_true(lab->model.drive.playing);
-    int64_t scale = flow_scale(&lab->model, 0);
     run_to(lab, 4000);
     assert_shows(lab, "Power cut in 6 s.");
     assert_shows(lab, "Watch what answer the app gets");
     assert_shows(lab, "orders at risk");
-    assert_shows(lab, "your guess 2,000");
+    assert_shows(lab, "Your guess: 2,000 orders");
     run_to(lab, 11000);
     assert_shows(lab, "redis-1 lost power 1 s ago.");
-    to_its_end(lab);
-    int64_t answer = flow_of(&lab->model)->counted[0].number;
-    assert_int_equal(flow_scale(&lab->model, 0), scale);
-    assert_int_equal(scale, answer < 5000 ? 5000 : 10000);
     close_lesson(lab);
 }
 
@@ -176,16 +171,17 @@ static void each_guess_gets_its_verdict(void **state)
     (void)state;
     static const struct {
         const char *guess, *badge, *sentence;
-    } cases[] = {{"5200", "✓ Right", "You guessed 5,200 orders, which is within 10%."},
-                 {"0", "Too low", "You may have assumed: it got an OK, so it was stored."},
-                 {"9000", "Too high", "You guessed 9,000 orders, but the answer is"}};
+    } cases[] = {
+        {"5200", "✓ You guessed right: 5,200 orders", "(tolerance 10%)"},
+        {"0", "× Your guess: 0 orders", "You may have assumed: it got an OK, so it was stored."},
+        {"9000", "× Your guess: 9,000 orders", "✓ Answer: "}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = watch_after(cases[i].guess, "1");
         assert_hides(lab, cases[i].badge);
         to_its_end(lab);
         assert_shows(lab, cases[i].badge);
         assert_shows(lab, cases[i].sentence);
-        assert_shows(lab, "Not quite");
+        assert_shows(lab, "✓ Answer: None at all");
         assert_counts(lab, "", metric(lab, "orders.acked_lost"), " orders");
         close_lesson(lab);
     }
@@ -197,9 +193,8 @@ static void a_skipped_guess_is_not_scored(void **state)
     struct lab *lab = watch_after("", "");
     uint32_t guessed;
     to_its_end(lab);
-    assert_shows(lab, "The answer is \"None at all\".");
-    assert_hides(lab, "Too low");
-    assert_hides(lab, "your guess");
+    assert_shows(lab, "✓ Answer: None at all");
+    assert_hides(lab, "Your guess");
     assert_int_equal(flow_score(&lab->model, &guessed), 0);
     assert_int_equal(guessed, 0);
     close_lesson(lab);
@@ -264,7 +259,7 @@ static void a_replay_is_slow_at_the_fault_and_ends_at_the_result(void **state)
         assert_in_range(now_ns(lab), 10 * SECOND_NS, 10300 * MS_NS);
         pass_all(lab);
         assert_true(flow_at_result(&lab->model));
-        assert_shows(lab, "orders lost");
+        assert_hides(lab, "orders at risk");
     }
     close_lesson(lab);
 }
@@ -285,11 +280,11 @@ static void watch_names_its_skip_key_and_the_result_its_tolerance(void **state)
 {
     (void)state;
     struct lab *lab = watch_after("1", "1");
-    assert_shows(lab, "Enter skip to the result");
+    assert_shows(lab, "Enter  Skip to the result");
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
     assert_true(flow_at_result(&lab->model));
-    assert_shows(lab, "within 10% counts as right");
+    assert_shows(lab, "(tolerance 10%)");
     close_lesson(lab);
 }
 
@@ -338,19 +333,19 @@ static void a_choice_counts_its_own_metric_in_the_color_of_its_sense(void **stat
     }
 }
 
-static void presenting_makes_the_number_larger(void **state)
+static void presenting_leaves_out_the_card(void **state)
 {
     (void)state;
     struct lab *lab = watch_after("1", "1");
-    assert_hides(lab, "██    ██");
-    type(lab, "P");
     to_its_end(lab);
-    assert_shows(lab, "██    ██");
+    assert_shows(lab, "█");
+    type(lab, "P");
+    assert_hides(lab, "█");
     for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
         assert_int_equal(lab->canvas.cells[i].flaw, FLAW_NONE);
-    assert_shows(lab, "orders lost");
+    assert_shows(lab, "✓ Answer: ");
     type(lab, "P");
-    assert_hides(lab, "██    ██");
+    assert_shows(lab, "█");
     close_lesson(lab);
 }
 
@@ -373,7 +368,7 @@ int main(void)
         cmocka_unit_test(moving_through_time_does_not_change_the_answer),
         cmocka_unit_test(a_replay_is_slow_at_the_fault_and_ends_at_the_result),
         cmocka_unit_test(the_speed_changes_from_the_lessons_pace),
-        cmocka_unit_test(presenting_makes_the_number_larger),
+        cmocka_unit_test(presenting_leaves_out_the_card),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

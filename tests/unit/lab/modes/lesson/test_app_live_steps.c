@@ -11,12 +11,14 @@ static void a_replay_shows_the_change_in_the_picture(void **state)
 {
     struct lab *lab = open_fix(SECOND_SERVER_LESSON, 120, 40);
     (void)state;
-    type(lab, "4v"); /* This option adds a third server. */
+    run_option(lab, 4);
+    type(lab, "v"); /* This option adds a third server. */
     drive_rush(&lab->model, 5 * SECOND_NS);
     pass_all(lab);
     assert_shows(lab, "server c");
     press(lab, KEY_CODE_ENTER);
-    type(lab, "3v"); /* The server of the previous replay is gone. */
+    run_option(lab, 3);
+    type(lab, "v"); /* The server of the previous replay is gone. */
     drive_rush(&lab->model, 5 * SECOND_NS);
     pass_all(lab);
     assert_shows(lab, "server b");
@@ -49,7 +51,9 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
     guess(lab, "0");
     to_its_end(lab);
     press(lab, KEY_CODE_ENTER);
-    type(lab, "]1[");
+    type(lab, "]");
+    run_option(lab, 1);
+    type(lab, "[");
     pass_all(lab);
     assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
     assert_shows(lab, "40,000");
@@ -59,18 +63,18 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
     close_lab(lab);
 }
 
-/* The verdict stays, but the large number follows the clock again. */
+/* The verdict stays, but the counter follows the clock again. */
 static void replaying_a_run_restarts_its_counter(void **state)
 {
     struct lab *lab = open_at(LANGUAGE_EN, POWER_CUT_LESSON);
     (void)state;
     guess(lab, "42000");
     to_its_end(lab);
-    assert_shows(lab, "Right");
+    assert_shows(lab, "You guessed right");
     type(lab, "R");
     run_to(lab, 20000);
     assert_shows(lab, "orders at risk");
-    assert_shows(lab, "Right");
+    assert_shows(lab, "You guessed right");
     close_lab(lab);
 }
 

@@ -5,13 +5,13 @@
 
 #include "lab/base/paths/content_paths.h"
 
-/* Enter leads from home to Fix, does not jump over it, and after At work opens the next lesson. */
+/* Enter leads from home to Fix, does not jump over it, and after At work opens the next step. */
 static void enter_leads_through_a_lesson(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_RIGHT);
-    type(lab, "jjjj"); /* The story, its answer and two drills precede the first lesson. */
+    type(lab, "jjj"); /* The story, its answer and a drill precede the first lesson. */
     for (int i = 0; i < 30 && flow_of(&lab->model)->step < STEP_VARY; i++) {
         press(lab, KEY_CODE_ENTER);
         pass_all(lab);
@@ -24,7 +24,7 @@ static void enter_leads_through_a_lesson(void **state)
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     assert_true(home_of(&lab->model)->done[0]);
-    assert_ptr_equal(flow_of(&lab->model)->lesson, home_of(&lab->model)->lessons[1]);
+    assert_shows(lab, "Drill: Back up and restore Redis");
     close_lab(lab);
 }
 

@@ -19,7 +19,7 @@ static void each_option_runs_alone(void **state)
     assert_row(lab, "No change", "× ");
     assert_row(lab, "× Fail", "were not on disk when the power failed");
     assert_row(lab, AOF, "?");
-    type(lab, "1");
+    run_option(lab, 1);
     assert_row(lab, AOF, "✓ ");
     assert_row(lab, AOF, format_lost_count(lab, 1));
     assert_row(lab, "✓ Best", "The AOF reaches the disk");
@@ -29,7 +29,7 @@ static void each_option_runs_alone(void **state)
     type(lab, "e");
     assert_shows(lab, "set cache appendonly=yes");
     press(lab, KEY_CODE_ESCAPE);
-    type(lab, "2");
+    run_option(lab, 2);
     assert_row(lab, RDB, "× ");
     assert_row(lab, RDB, format_lost_count(lab, 0));
     close_lab(lab);
@@ -51,7 +51,7 @@ static void the_arrows_switch_between_pictures_without_running_again(void **stat
     char *pictures[5];
     (void)state;
     pictures[0] = capture_picture(lab);
-    type(lab, "1");
+    run_option(lab, 1);
     pictures[1] = capture_picture(lab);
     lab->model.slices = true;
     press(lab, KEY_CODE_DOWN);
@@ -78,7 +78,7 @@ static void every_picture_freezes_at_the_worst_moment_of_vary(void **state)
     folder_change_both(&skeleton, "price disk", "worst-moment 10.25s\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
     assert_int_equal(selected_row_snapshot(lab)->now_ns, 10250 * MS_NS);
-    type(lab, "1");
+    run_option(lab, 1);
     assert_int_equal(selected_row_snapshot(lab)->now_ns, 10250 * MS_NS);
     assert_true(fix_selected(&lab->model)->now_ns > 12 * SECOND_NS);
     close_lab(lab);
@@ -123,7 +123,7 @@ static void the_config_line_appears_next_to_the_verdict(void **state)
                        "real \"appendonly yes\"\nset cache save=\"60 1\"");
     struct lab *lab = open_fix(1, 80, 24);
     assert_hides(lab, "appendonly yes");
-    type(lab, "1");
+    run_option(lab, 1);
     assert_row(lab, "✓ Best", "appendonly yes");
     close_lab(lab);
 }
@@ -161,7 +161,7 @@ static void the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay(void 
     struct lab *lab = open_fix(1, 120, 40);
     assert_row(lab, "Data lost", "At risk");
     assert_row(lab, "Data lost", format_lost_count(lab, 0));
-    type(lab, "1");
+    run_option(lab, 1);
     assert_row(lab, "Data lost", format_lost_count(lab, 1));
     page_click_on(lab, "█");
     assert_shows(lab, "Replay: " AOF);
@@ -217,6 +217,20 @@ static void enter_only_selects_the_first_option(void **state)
     close_lab(lab);
 }
 
+static void a_digit_only_selects_an_option(void **state)
+{
+    struct lab *lab = open_fix(1, 80, 24);
+    (void)state;
+    type(lab, "23");
+    assert_selected_row(lab, MEMORY);
+    assert_row(lab, RDB, "?");
+    assert_row(lab, MEMORY, "?");
+
+    press(lab, KEY_CODE_ENTER);
+    assert_selected_row(lab, "× ");
+    close_lab(lab);
+}
+
 static void any_other_choice_leads_to_the_best_fix(void **state)
 {
     (void)state;
@@ -229,9 +243,9 @@ static void any_other_choice_leads_to_the_best_fix(void **state)
     assert_shows(lab, "The AOF reaches the disk");
 
     /* From now on, only a failure leads back to the best fix. */
-    type(lab, "2");
+    run_option(lab, 2);
     assert_shows(lab, "Next: At work");
-    type(lab, "3");
+    run_option(lab, 3);
     assert_shows(lab, "Show the best fix");
     close_lab(lab);
 }
@@ -243,7 +257,7 @@ static void without_a_recommendation_only_a_failure_leads_to_the_solution(void *
     folder_change_both(&skeleton, "reveal set cache appendonly=yes",
                        "reveal set cache save=\"1 1\"");
     struct lab *lab = open_fix(1, 80, 24);
-    type(lab, "1");
+    run_option(lab, 1);
     assert_shows(lab, "Next: At work");
     submit(lab, "2");
     assert_selected_row(lab, "Solution");
@@ -257,7 +271,7 @@ static void a_row_plays_its_fault_and_then_needs_no_frames(void **state)
     uint64_t moment_ns = selected_row_snapshot(lab)->now_ns;
     (void)state;
     lab->model.slices = true;
-    type(lab, "1");
+    run_option(lab, 1);
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "Running");
     assert_row(lab, MEMORY, "?");
@@ -280,7 +294,7 @@ static void enter_skips_to_a_result_that_counts_from_the_mark(void **state)
     folder_change_both(&skeleton, "orders.latency_p99 < 5ms", "orders.acked.since < 1000");
     struct lab *lab = open_fix(1, 120, 40);
     lab->model.slices = true;
-    type(lab, "1");
+    run_option(lab, 1);
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "Skip to the result");
     press(lab, KEY_CODE_ENTER);
@@ -295,7 +309,7 @@ static void a_refused_option_works_in_a_combination(void **state)
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "machine spare");
     folder_change_both(&skeleton, "set redis-1 ram=8GiB &&", "set spare ram=8GiB &&");
     struct lab *lab = open_fix(1, 80, 24);
-    type(lab, "3");
+    run_option(lab, 3);
     assert_row(lab, MEMORY, "! ");
     assert_shows(lab, "`spare`");
     submit(lab, "a");
@@ -320,7 +334,8 @@ static void a_typed_change_becomes_a_row(void **state)
     submit(lab, ":print cache.keys");
     assert_shows(lab, "changes nothing");
     press(lab, KEY_CODE_ESCAPE);
-    submit(lab, "1e && set cache appendfsync=no");
+    run_option(lab, 1);
+    submit(lab, "e && set cache appendfsync=no");
     assert_selected_row(lab, "× ");
     assert_shows(lab, "set cache appendonly=yes && set cache");
     assert_shows(lab, "were not on disk when the power failed");
@@ -400,7 +415,7 @@ static void with_many_variants_the_picture_shows_a_failing_one(void **state)
     assert_hides(lab, "Two hosts fail");
     type(lab, "h");
     assert_shows(lab, "Two hosts fail");
-    type(lab, "1");
+    run_option(lab, 1);
     press(lab, KEY_CODE_UP);
     type(lab, "v");
     assert_shows(lab, "Replay: No change (crash)");
@@ -416,7 +431,8 @@ static void hints_come_before_the_solution(void **state)
     struct lab *lab = open_fix(1, 80, 24);
     type(lab, "h");
     assert_shows(lab, "two kinds of file");
-    type(lab, "2h"); /* The hint was closed, so this only opens it again. */
+    run_option(lab, 2);
+    type(lab, "h"); /* The hint was closed, so this only opens it again. */
     assert_hides(lab, "Solution");
     type(lab, "h");
     assert_row(lab, "Solution", "✓ ");
@@ -431,7 +447,8 @@ static void a_replay_ends_with_the_numbers_of_its_row(void **state)
     struct lab *lab = open_fix(1, 120, 40);
     struct value lost;
     (void)state;
-    type(lab, "1v");
+    run_option(lab, 1);
+    type(lab, "v");
     assert_shows(lab, "Replay: " AOF);
     pass(lab, 3 * SECOND_NS);
     assert_in_range(now_ns(lab), 10 * SECOND_NS, 12 * SECOND_NS); /* The fault is in real time. */
@@ -458,7 +475,7 @@ static void the_log_the_inspector_and_the_limit_use_the_selected_row(void **stat
     struct lab *lab = open_fix(1, 120, 40);
     struct value value;
     (void)state;
-    type(lab, "1");
+    run_option(lab, 1);
     lab->model.slices = true;
     type(lab, "l");
     page_wait(lab, 2 * SECOND_NS);
@@ -520,6 +537,7 @@ int main(void)
         ON_SKELETON(the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_only_selects_the_first_option),
+        ON_SKELETON(a_digit_only_selects_an_option),
         ON_SKELETON(any_other_choice_leads_to_the_best_fix),
         ON_SKELETON(without_a_recommendation_only_a_failure_leads_to_the_solution),
         ON_SKELETON(a_row_plays_its_fault_and_then_needs_no_frames),

@@ -96,7 +96,7 @@ static void check_gaps(struct lab *lab)
         enum spot_kind kind;
         int heading_rows; /* The section has at most this many rows above its first target. */
         const char *name;
-    } sections[] = {{SPOT_TIME, 2, "cards"}, {SPOT_ROW, 1, "table"}, {SPOT_KEY, 0, "button"}};
+    } sections[] = {{SPOT_TIME, 2, "cards"}, {SPOT_CHOICE, 1, "table"}, {SPOT_KEY, 0, "button"}};
     const struct canvas *canvas = &lab->canvas;
     const struct rect body = page_center_body(page_body(canvas));
     int top = body.row;
@@ -124,7 +124,8 @@ static void check_table_gap(struct lab *lab)
 {
     const struct canvas *canvas = &lab->canvas;
     int row = 2;
-    while (row < canvas->rows && canvas_spot_at(canvas, row, canvas->columns / 2).kind != SPOT_ROW)
+    while (row < canvas->rows &&
+           canvas_spot_at(canvas, row, canvas->columns / 2).kind != SPOT_CHOICE)
         row++;
     if (!canvas_is_blank(canvas, row - 2, 0))
         report_problem(lab, "no gap above", "table");
@@ -314,7 +315,7 @@ static void every_option_runs_and_the_solution_passes(void **state)
         assert_in_range(table_of(lab)->option_count, 2, FIX_MAX_NUMBERED);
         check_at_every_size(lab);
         for (uint32_t option = 1; option <= table_of(lab)->option_count; option++) {
-            type(lab, (char[]){(char)('0' + option), 0});
+            run_option(lab, option);
             assert_explained(lab);
             assert_frozen_at_baseline_time(lab);
             check_at_every_size(lab);
@@ -392,7 +393,7 @@ static void the_picture_names_its_scenario(void **state)
     struct lab *lab = open_fix(14, 80, 24);
     (void)state;
     assert_shows(lab, "Slow database");
-    type(lab, "1"); /* Without a wait, only the false alarm fails. */
+    run_option(lab, 1); /* Without a wait, only the false alarm fails. */
     assert_shows(lab, "Harmless burst");
     assert_hides(lab, "Slow database");
     close_lab(lab);

@@ -32,7 +32,8 @@ static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **
     struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
-    submit(lab, "2a3");
+    run_option(lab, 2);
+    submit(lab, "a3");
     submit(lab, ":set cache save=\"1 1\"");
     close_with_progress(lab);
 
@@ -61,7 +62,8 @@ static void a_stored_row_is_never_restored_as_a_different_option(void **state)
     struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
-    submit(lab, "123a2");
+    run_option(lab, 1);
+    submit(lab, "3a2");
     close_with_progress(lab);
 
     folder_change_both(&skeleton, "set cache appendonly=yes  #",
@@ -88,7 +90,8 @@ static void a_named_option_survives_a_change_to_its_commands(void **state)
                        "set redis-1 fsync=2ms  # Disk\nname disk\nset cache appendonly=yes  #");
     struct lab *lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
-    submit(lab, "1a3");
+    run_option(lab, 1);
+    submit(lab, "a3");
     close_with_progress(lab);
 
     folder_change_both(&skeleton, "cores=2  #", "cores=3  #");
@@ -120,7 +123,8 @@ static void a_stored_combination_keeps_its_order_when_options_move(void **state)
     folder_change_both(&skeleton, "set cache appendonly=yes  #", line);
     struct lab *lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
-    submit(lab, "1a3");
+    run_option(lab, 1);
+    submit(lab, "a3");
     assert_row(lab, "Options 1 + 3", "× ");
     close_with_progress(lab);
 
@@ -152,8 +156,8 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
     assert_row(lab, "Snapshot after 3 s", "?");
-    assert_row(lab, "AOF, to disk every second", "?");
-    assert_row(lab, "AOF, to disk before each OK", "?");
+    assert_row(lab, "AOF, fsync every second", "?");
+    assert_row(lab, "AOF, fsync always", "?");
     close_with_progress(lab);
     place_remove(&location);
 }
@@ -206,7 +210,8 @@ static void a_custom_fix_outlives_the_attempt(void **state)
     struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
-    submit(lab, "2:set cache save=\"1 1\"");
+    run_option(lab, 2);
+    submit(lab, ":set cache save=\"1 1\"");
     submit(lab, ":set redis-1 cores=2");
     type(lab, "]");
     assert_true(flow_of(&lab->model)->completed);
@@ -300,7 +305,7 @@ static void an_unlisted_option_works_by_name_and_is_restored(void **state)
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, lesson_numbered(lab, 9));
-    type(lab, "7");
+    run_option(lab, 7);
     assert_row(lab, "Limit connections", "× ");
 
     skip_to_fix(lab, lesson_numbered(lab, 8));

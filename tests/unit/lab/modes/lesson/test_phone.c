@@ -34,7 +34,7 @@ static void finish_by_taps(uint32_t number)
     assert_fix_rows_can_be_tapped(lab);
     struct key first_row = page_find(lab, "No change");
     int row = first_row.row;
-    while (!spot_is(canvas_spot_at(&lab->canvas, row, first_row.column), spot_row(2)))
+    while (!spot_is(canvas_spot_at(&lab->canvas, row, first_row.column), choice_list_make_spot(2)))
         assert_true(++row < lab->canvas.rows);
     page_click(lab, row, first_row.column);
     assert_true(trial_has_result(&fix_of(&lab->model)->table->trials[2]));

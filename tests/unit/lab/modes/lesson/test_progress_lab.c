@@ -110,6 +110,41 @@ static void a_lesson_resumes_at_its_second_question(void **state)
     }
 }
 
+/* Esc separates the two answers, and the lesson reopens on the step that home names. */
+static void the_score_counts_the_answers_of_an_earlier_visit(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start(&place, LANGUAGE_EN);
+    open_first(lab);
+    type(lab, "40000");
+    enter(lab);
+    to_step(lab, STEP_EXPLAIN);
+    press(lab, KEY_CODE_ESCAPE);
+    select_lesson(lab, 0);
+    assert_shows(lab, "at \"Why\"");
+
+    lab->model.slices = true;
+    flow_open(&lab->model, 0);
+    pass_all(lab);
+    lab->model.slices = false;
+    assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
+    flow_next(&lab->model);
+    press(lab, KEY_CODE_ESCAPE);
+
+    flow_open(&lab->model, 0);
+    assert_shows(lab, "question 2 of 2");
+    assert_hides(lab, "Changed:"); /* This visit has not shown Try it. */
+    type(lab, "9");
+    enter(lab);
+    to_step(lab, STEP_WORK);
+    if (explore_is_shown(&lab->model))
+        enter(lab);
+    assert_shows(lab, "You answered 1 of 2 questions correctly.");
+    end(lab);
+    place_remove(&place);
+}
+
 /* Brief and Try resume at Explore, and a guess of a renamed question is asked again. */
 static void an_attempt_of_an_older_version_resumes_at_the_matching_step(void **state)
 {
@@ -150,7 +185,7 @@ static void the_guess_stays_locked_and_is_explained(void **state)
     open_first(lab);
     assert_int_equal(flow_of(&lab->model)->attempt.started_ms, started_ms);
     pass_all(lab);
-    assert_shows(lab, "You guessed 40,000");
+    assert_shows(lab, "You guessed right: 40,000");
     const char *lesson = flow_of(&lab->model)->lesson->id;
     assert_int_equal(progress_guesses(lab->model.progress, lesson, started_ms, &guess, 1), 1);
     assert_true(guess.number == 40000 && guess.person == 0 && guess.round == 1);
@@ -193,7 +228,7 @@ static void a_right_review_comes_back_later_with_another_question(void **state)
     assert_int_equal(lab->model.look.seed, flow_of(&lab->model)->review.seed);
     type(lab, "2");
     enter(lab);
-    assert_shows(lab, "Right");
+    assert_shows(lab, "You guessed right");
     assert_shows(lab, "The next review is in 3 days.");
     assert_hides(lab, "{orders");
     type(lab, "RL"); /* A replay does not count as another review. */
@@ -220,7 +255,7 @@ static void a_wrong_review_comes_back_the_next_day(void **state)
     uint64_t seed = flow_of(&lab->model)->review.seed;
     type(lab, "1");
     enter(lab);
-    assert_shows(lab, "Not quite");
+    assert_shows(lab, "× Your guess");
     assert_shows(lab, "You may have assumed");
     assert_shows(lab, "The next review is in 1 day.");
     type(lab, "o");
@@ -291,6 +326,7 @@ int main(void)
         cmocka_unit_test(the_language_that_was_chosen_is_known_at_the_next_start),
         cmocka_unit_test(a_lesson_resumes_where_it_was_left),
         cmocka_unit_test(a_lesson_resumes_at_its_second_question),
+        cmocka_unit_test(the_score_counts_the_answers_of_an_earlier_visit),
         cmocka_unit_test(an_attempt_of_an_older_version_resumes_at_the_matching_step),
         cmocka_unit_test(the_guess_stays_locked_and_is_explained),
         cmocka_unit_test(a_right_review_comes_back_later_with_another_question),

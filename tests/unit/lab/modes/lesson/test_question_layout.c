@@ -71,6 +71,8 @@ static void assert_question_fully_visible(struct lab *lab)
     assert_prose(lab, question->words);
     for (int i = 0; i < LESSON_CHOICES && question->choices[i]; i++)
         assert_prose(lab, question->choices[i]);
+    if (!lab->canvas.phone && lab->canvas.scroll_most)
+        fail_msg("The picture of %s %s is cut", flow_of(&lab->model)->lesson->id, question->name);
     if (!flow_question_hint(&lab->model, 0))
         return;
     assert_false(has_prose(lab, flow_question_hint(&lab->model, 0)));
@@ -158,7 +160,7 @@ static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
             press(lab, KEY_CODE_PAGE_DOWN);
         assert_prose(lab, "Lastword.");
         assert_prose(lab, "How many are gone?");
-        for (int i = 0; lab->canvas.phone && i < 3; i++)
+        for (int i = 0; i < 3; i++)
             press(lab, KEY_CODE_PAGE_DOWN);
         assert_shows(lab, "Type a number");
         assert_shows(lab, "Next question");

@@ -35,7 +35,7 @@ static void why_shows_the_lines_that_its_callout_describes(void **state)
 {
     struct lab *lab = open_first_result(22, LANGUAGE_KO);
     (void)state;
-    assert_row(lab, "✓ 정답", "정답   거의 보이지 않음");
+    assert_row(lab, "✓ 정답", "정답입니다: 거의 보이지 않음");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "COMMIT");
     assert_shows(lab, "DEL prices:1");
@@ -49,7 +49,7 @@ static void fix_shows_the_commit_and_enter_leads_through_the_best_fix_to_the_tab
     skip_to_fix(lab, lesson_numbered(lab, 19));
     assert_shows(lab, "unlock coupon");
     assert_shows(lab, "commit");
-    type(lab, "1");
+    run_option(lab, 1);
     press(lab, KEY_CODE_ENTER);
     assert_selected_row(lab, "✓ 추천");
     press(lab, KEY_CODE_ENTER);

@@ -68,14 +68,15 @@ static void watch_scales_its_chart_only_by_what_has_happened(void **state)
     next_why(lab, "7");
     type(lab, "[");
     pass_all(lab);
-    const int top_row = page_find(lab, "Acknowledged writes at risk").row + 2;
-    assert_non_null(strstr(page_row(lab, top_row), " 6,000 "));
+    int top_row = page_find(lab, "Acknowledged writes at risk").row + 2;
+    assert_non_null(strstr(page_row(lab, top_row), " 6,000"));
     const uint64_t result_ns = now_ns(lab);
     type(lab, "<");
     pass_all(lab);
     assert_int_equal(now_ns(lab), result_ns - 5 * SECOND_NS);
     assert_shows(lab, "Acknowledged writes at risk");
     assert_hides(lab, "  orders only in memory"); /* Why's heading may give the answer away. */
+    top_row = page_find(lab, "Acknowledged writes at risk").row + 2;
     assert_non_null(strstr(page_row(lab, top_row), " 4,000"));
     assert_hides(lab, "one second of orders");
     close_lab(lab);

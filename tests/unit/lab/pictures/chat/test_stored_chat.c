@@ -43,7 +43,7 @@ static void a_gap_stays_and_has_ids_at_80_columns(void **state)
     run_to(lab, 3000);
     assert_omits(lab, "missing");
     set_size(lab, 24, 80);
-    assert_shows(lab, "MySQL    1");
+    assert_shows(lab, "│  1  2  3");
     set_size(lab, 40, 120);
     watch_until(lab, 19000);
     assert_marks_match_metrics(lab);
