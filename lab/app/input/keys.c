@@ -350,7 +350,8 @@ void keys_leave_field(struct model *model)
 }
 
 const struct action keys_of_any_field[] = {
-    {"Ctrl-L", IN_HELP, {"draw again", "화면 다시 그리기"}, .call = redraw}, {0}};
+    {"Ctrl-L", IN_HELP, {"draw again", "화면 다시 그리기"}, .call = redraw, .group = KEYS_GENERAL},
+    {0}};
 
 static void open_search(struct model *model)
 {

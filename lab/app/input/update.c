@@ -51,7 +51,7 @@ struct field *update_open_field(struct model *model)
     return model->asking->field ? model->asking->field(model) : &model->field;
 }
 
-/* The menu's rows and those of help are buttons, and help's border offers the search. */
+/* The menu's rows and those of help are buttons, and `/` leads from the help to the search. */
 static bool passes_through(const struct model *model, const struct key *key)
 {
     if (key->code == KEY_CODE_ESCAPE)

@@ -204,9 +204,7 @@ static struct rect open_overlay(const struct model *model, struct canvas *canvas
         bool shown;
     } hints[] = {
         {{"Esc", .words = {"close", "닫기"}}, true},
-        {{"Down", .words = {"scroll", "스크롤"}, .shown = "↑↓"}, rows > visible && !canvas->phone},
-        {{"/", .words = {"search terms and commands", "용어와 명령 검색"}},
-         model->overlay == OVERLAY_HELP && !canvas->phone}};
+        {{"Down", .words = {"scroll", "스크롤"}, .shown = "↑↓"}, rows > visible && !canvas->phone}};
     int row = area.row + area.rows - 1, end = area.column + area.columns - 2;
     for (size_t i = 0; i < sizeof hints / sizeof *hints; i++) {
         const char *label = hints[i].key.words[model->language];

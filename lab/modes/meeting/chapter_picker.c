@@ -30,8 +30,8 @@ static void describe_chapter(const struct model *model, int index, struct choice
     const enum language language = model->language;
     uint32_t lessons[DEFAULT_LESSON_COUNT];
     const uint32_t count = agenda_proposal(model, chapter, lessons);
-    text_printf(&TEXT(row->label), tr(language, "Chapter %u: %s", "%u장 %s"), chapter->number,
-                chapter->name[language]);
+    text_printf(&TEXT(row->label), tr(language, "%s (chapter %u)", "%s (%u장)"),
+                chapter->name[language], chapter->number);
 
     if (!count) {
         text_add(&TEXT(row->tag), tr(language, "No lesson yet", "아직 강의 없음"));

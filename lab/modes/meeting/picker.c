@@ -37,10 +37,6 @@ bool picker_draw(const struct model *model, struct canvas *canvas)
     button_row_reserve(canvas, &area);
     choice_list_draw(model, canvas, area, &list);
 
-    /* The header of a phone's planner has no button that leads back. */
-    struct ui_button buttons[2] = {{"Enter", list.confirm_label, .primary = true}};
-    if (canvas->phone && !list.toggle)
-        buttons[1] = (struct ui_button){"Esc", .label = tr(model->language, "Back", "뒤로")};
-    button_row_draw(canvas, buttons, 2);
+    button_row_draw(canvas, &(struct ui_button){"Enter", list.confirm_label, .primary = true}, 1);
     return true;
 }
