@@ -65,8 +65,8 @@ export default {
 
   async 'bridge: Tab lists the lessons by chapter, and a reload keeps the choice'({open}) {
     const tab = await open();
-    await tab.shows('Tab by chapter');
-    await tab.press('Tab', 'Tab by topic');
+    await tab.shows('Redis persistence');
+    await tab.press('Tab', 'Chapters of System Design Interview');
     await tab.stored();
     await tab.page.reload();
     await tab.shows('Chapters of System Design Interview');
