@@ -252,8 +252,11 @@ const char *bands_write_label(struct frame_context *frame, const struct bands_la
 
     if (options->selected && strcmp(options->selected, component->name) == 0)
         name_style |= STYLE_BOLD;
-    if (options->culprit && strcmp(options->culprit, component->name) == 0)
+    if (options->culprit && strcmp(options->culprit, component->name) == 0) {
         name_style = STYLE_BAD | STYLE_BOLD;
+        if (options->culprit_note && !component->up)
+            state = NULL; /* Its note says more. */
+    }
     if (component->kind == KIND_SENTINEL && ui_width(name) > columns)
         name = "Sent.";
 

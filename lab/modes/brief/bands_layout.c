@@ -347,17 +347,19 @@ void bands_lay_out(struct bands_layout *layout, struct frame_context *frame, str
     bands_place_users(layout, snapshot);
 
     layout->footer = BANDS_NO_ROW;
-    if (layout->lane == layout->rows - 1)
-        layout->footer = layout->lane;
-    else if (layout->rows < area.rows)
+    if (layout->rows < area.rows)
         layout->footer = layout->rows;
+    else if (layout->lane == layout->rows - 1)
+        layout->footer = layout->lane;
 }
 
 int bands_count_rows(struct frame_context *frame, int columns, const struct bands_options *options)
 {
     struct bands_layout layout;
     bands_lay_out(&layout, frame, (struct rect){0, 0, INT16_MAX, columns}, options);
-    return options->has_footer ? layout.footer + 1 : layout.rows;
+
+    /* A lane in the last row can serve as the footer. */
+    return layout.rows + (options->has_footer && layout.lane != layout.rows - 1);
 }
 
 int bands_choose_form(struct frame_context *frame, int columns, int max_rows,

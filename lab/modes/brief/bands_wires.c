@@ -164,33 +164,32 @@ static bool bands_is_covered(const struct canvas *canvas, int row, int column)
     return strcmp(glyph, " ") != 0 && strcmp(glyph, "─") != 0 && strcmp(glyph, "│") != 0;
 }
 
-/* Without its wire, an arrowhead would seem to come from the label on its left. */
-static void bands_draw_compact_head(struct canvas *canvas, int row, int column,
-                                    const struct bands_wire_cell *cell)
+/* A cross ends a broken wire, unless it has to identify the component that causes a failure.
+ * Without its wire, an arrowhead would seem to come from the label on its left. */
+static const char *bands_choose_head(const struct bands_layout *layout, enum wire_state state)
 {
-    if (cell->state == WIRE_FLOWING)
-        ui_text(canvas, row, column, 0, STYLE_FLOW, "●");
-    else if (cell->state == WIRE_BROKEN)
-        ui_text(canvas, row, column, 0, STYLE_BAD, "×");
+    if (state == WIRE_BROKEN && !layout->options->culprit)
+        return "×";
+    if (layout->detail.is_compact)
+        return state == WIRE_FLOWING ? UI_FLOW("●") : "";
+    return state == WIRE_FLOWING ? UI_FLOW("▶") : "▶";
 }
 
-static void bands_draw_wire_cell(const struct frame_context *frame, struct canvas *canvas, int row,
-                                 int column, const struct bands_wire_cell *cell)
+static const char *bands_choose_glyph(const struct frame_context *frame,
+                                      const struct bands_layout *layout,
+                                      const struct bands_wire_cell *cell)
 {
     static const char *const glyphs[16] = {" ", "│", "│", "│", "─", "╯", "╮", "┤",
                                            "─", "╰", "╭", "├", "─", "┴", "┬", "┼"};
-    static const char *const heads[] = {
-        [WIRE_BROKEN] = UI_BAD("×"), [WIRE_IDLE] = UI_LINE("▶"), [WIRE_FLOWING] = UI_FLOW("▶")};
     const bool is_straight =
         cell->sides == (WIRE_LEFT | WIRE_RIGHT) || cell->sides == (WIRE_UP | WIRE_DOWN);
-    const char *glyph = glyphs[cell->sides];
 
     if (cell->is_head)
-        glyph = heads[cell->state];
-    else if (cell->state == WIRE_FLOWING && is_straight &&
-             cell->phase == frame->animation_tick % BANDS_DOT_SPACING)
-        glyph = UI_FLOW("●");
-    ui_text(canvas, row, column, 0, cell->state == WIRE_BROKEN ? STYLE_BAD : STYLE_LINE, glyph);
+        return bands_choose_head(layout, cell->state);
+    if (cell->state == WIRE_FLOWING && is_straight &&
+        cell->phase == frame->animation_tick % BANDS_DOT_SPACING)
+        return UI_FLOW("●");
+    return glyphs[cell->sides];
 }
 
 void bands_draw_wires(const struct frame_context *frame, struct canvas *canvas, struct rect area,
@@ -204,15 +203,10 @@ void bands_draw_wires(const struct frame_context *frame, struct canvas *canvas, 
     bands_lay_calls(&wiring, frame);
 
     const struct bands_wire_cell *cell = wiring.cells;
-    for (int row = area.row; row < area.row + rows; row++) {
-        for (int column = area.column; column < area.column + layout->width; column++, cell++) {
-            if (!cell->sides || bands_is_covered(canvas, row, column))
-                continue;
-            if (layout->detail.is_compact)
-                bands_draw_compact_head(canvas, row, column, cell);
-            else
-                bands_draw_wire_cell(frame, canvas, row, column, cell);
-        }
-    }
+    for (int row = area.row; row < area.row + rows; row++)
+        for (int column = area.column; column < area.column + layout->width; column++, cell++)
+            if (cell->sides && !bands_is_covered(canvas, row, column))
+                ui_text(canvas, row, column, 0, cell->state == WIRE_BROKEN ? STYLE_BAD : STYLE_LINE,
+                        bands_choose_glyph(frame, layout, cell));
     free(wiring.cells);
 }

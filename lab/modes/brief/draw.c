@@ -188,7 +188,7 @@ static void design_draw_run(struct frame_context *frame, struct canvas *canvas, 
     struct bands_options bands = design_mark_failure(frame);
     struct panel panel;
     if (has_panel)
-        replay_make_panel(&panel, frame);
+        replay_make_panel(&panel, frame, canvas->columns);
 
     /* The forms are chosen for a caption of the usual height, so that a verdict changes neither. */
     struct live_content content = {.caption_rows = live_layout_get_caption_rows(canvas),

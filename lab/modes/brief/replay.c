@@ -10,7 +10,11 @@
 #include "lab/session/snapshot/job_name.h"
 #include "sim/engine/minmax.h"
 
-#define REPLAY_MAX_SECONDS 8 /* A replay takes at most this long, if the machine keeps up. */
+#define REPLAY_MAX_SECONDS   8  /* A replay takes at most this long, if the machine keeps up. */
+#define REPLAY_MAX_FAILOVERS 3  /* A load balancer, Redis and a database can each fail over. */
+#define REPLAY_WIDE_COLUMNS  96 /* From this width on, the event line can name them one by one. */
+
+static const struct words replay_failover_format = {{"%s failover", "%s 페일오버"}};
 
 static void replay_add_events(struct panel *panel, const struct brief_trial *trial,
                               const char *commands)
@@ -120,26 +124,74 @@ void replay_open(struct model *model)
 
 /* --- The panel -------------------------------------------------------------------------------- */
 
-/* A design has several tiers that can fail over, so each marker names its own. */
-static void replay_add_system_event(struct panel *panel, const struct look *snapshot,
-                                    const struct news *event)
+/* Returns the program that has failed over in this event, or NULL. */
+static const char *replay_name_failover(const struct look *snapshot, const struct news *event,
+                                        enum language language)
 {
     const struct part *successor = NULL;
     if (event->what == TRACE_FAILOVER_END || event->what == TRACE_ENDPOINT_MOVED)
         successor = look_part(snapshot, event->whom);
     else if (event->what == TRACE_ADDRESS_TAKEN && event->time_ns > SECOND_NS)
         successor = look_part(snapshot, event->who);
-    if (!successor) {
-        panel_add_system_event(panel, event);
-        return;
+
+    if (!successor)
+        return NULL;
+    if (successor->kind == KIND_BALANCER)
+        return look_is_nginx(snapshot, successor) ? "nginx" : "HAProxy";
+    return job_name_of_kind(successor->kind, language);
+}
+
+/* Gives the latest failover the names of all, and leaves the others only their markers. On a phone
+ * the faults lose their names too, because the picture and the test's title have them. */
+static void replay_merge_failovers(struct panel *panel, const char *const *programs, int count,
+                                   uint64_t latest_ns, bool is_phone)
+{
+    char names[PANEL_LABEL_BYTES] = "";
+    struct text list = TEXT(names);
+    text_add(&list, programs[0]);
+    for (int i = 1; i < count; i++)
+        text_printf(&list, "%s%s", is_phone ? "/" : ", ", programs[i]);
+
+    for (struct panel_event *event = panel->events; event < panel->events + panel->event_count;
+         event++) {
+        if (event->kind == PANEL_REPAIR && event->time_ns == latest_ns)
+            text_printf(&TEXT_CLEARED(event->label), replay_failover_format.in[panel->language],
+                        names);
+        else if (event->kind == PANEL_REPAIR || is_phone)
+            event->label[0] = 0;
+    }
+}
+
+/* A design has several tiers that can fail over, so each marker names its own. */
+static void replay_add_system_events(struct panel *panel, const struct frame_context *frame,
+                                     int columns)
+{
+    const char *programs[REPLAY_MAX_FAILOVERS];
+    uint64_t latest_ns = 0;
+    int count = 0;
+
+    for (const struct news *event = frame->events; event < frame->events + frame->event_count;
+         event++) {
+        if (!frame_context_has_event(frame, 0, event))
+            continue;
+        const char *program = replay_name_failover(frame->looks[0], event, panel->language);
+        if (!program) {
+            panel_add_system_event(panel, event);
+            continue;
+        }
+
+        char label[PANEL_LABEL_BYTES] = "";
+        text_printf(&TEXT(label), replay_failover_format.in[panel->language], program);
+        panel_add_event(panel, event->time_ns, PANEL_REPAIR, label);
+        latest_ns = event->time_ns;
+        if (count < REPLAY_MAX_FAILOVERS &&
+            (count == 0 || strcmp(programs[count - 1], program) != 0))
+            programs[count++] = program;
     }
 
-    char label[PANEL_LABEL_BYTES] = "";
-    const char *program = job_name_of_kind(successor->kind, panel->language);
-    if (successor->kind == KIND_BALANCER)
-        program = look_is_nginx(snapshot, successor) ? "nginx" : "HAProxy";
-    text_printf(&TEXT(label), tr(panel->language, "%s failover", "%s 페일오버"), program);
-    panel_add_event(panel, event->time_ns, PANEL_REPAIR, label);
+    const bool is_phone = columns < CANVAS_PHONE_COLUMNS;
+    if ((is_phone && count > 0) || (columns < REPLAY_WIDE_COLUMNS && count == REPLAY_MAX_FAILOVERS))
+        replay_merge_failovers(panel, programs, count, latest_ns, is_phone);
 }
 
 /* Messages that wait in a queue count as downtime, but those that arrive still have a latency. */
@@ -172,7 +224,7 @@ void replay_keep_scales(struct model *model)
     struct attempt *attempt = &design_of(model)->attempt;
     struct panel panel;
     frame_context_init(&frame, model);
-    replay_make_panel(&panel, &frame);
+    replay_make_panel(&panel, &frame, REPLAY_WIDE_COLUMNS);
 
     for (int card = 0; card < panel.chart_count; card++) {
         const uint32_t index = replay_find_scale(model, &panel, card);
@@ -187,7 +239,7 @@ void replay_keep_scales(struct model *model)
     }
 }
 
-void replay_make_panel(struct panel *panel, struct frame_context *frame)
+void replay_make_panel(struct panel *panel, struct frame_context *frame, int columns)
 {
     const struct inherited_panel *inherited = live_panel_get_inherited(frame->model);
     const struct attempt *attempt = &design_of(frame->model)->attempt;
@@ -216,7 +268,5 @@ void replay_make_panel(struct panel *panel, struct frame_context *frame)
          event < source->events + source->event_count; event++)
         if (event->time_ns <= panel->now_ns)
             panel_add_event(panel, event->time_ns, event->kind, event->label);
-    for (uint32_t i = 0; i < frame->event_count; i++)
-        if (frame_context_has_event(frame, 0, &frame->events[i]))
-            replay_add_system_event(panel, frame->looks[0], &frame->events[i]);
+    replay_add_system_events(panel, frame, columns);
 }

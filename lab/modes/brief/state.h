@@ -217,7 +217,8 @@ void replay_open(struct model *model);
 void replay_keep_scales(struct model *model);
 struct frame_context;
 struct panel;
-void replay_make_panel(struct panel *panel, struct frame_context *frame);
+/* `columns` is the width of the screen. */
+void replay_make_panel(struct panel *panel, struct frame_context *frame, int columns);
 
 /* --- level.c ---------------------------------------------------------------------------------- */
 /* Opens the level's story, or its review if its design has passed. */

@@ -19,7 +19,7 @@ static int64_t find_first_card_top(const struct lab *lab)
     static struct frame_context frame;
     struct panel panel;
     frame_context_init(&frame, &lab->model);
-    replay_make_panel(&panel, &frame);
+    replay_make_panel(&panel, &frame, lab->canvas.columns);
     return panel_find_top(&panel, &panel.charts[0]);
 }
 

@@ -104,6 +104,10 @@ static void a_failed_host_shows_its_culprit_and_then_its_failovers(void **state)
     assert_true(run_design(lab));
     assert_shows(lab, "✓ nginx failover   ✓ Redis failover   ✓ MySQL failover");
     assert_golden_screen(lab, 40, 120, "level-passed-120x40");
+    set_size(lab, 44, 40);
+    assert_shows(lab, "✓ nginx/Redis/MySQL failover");
+    set_size(lab, 24, 80);
+    assert_shows(lab, "✓ nginx, Redis, MySQL failover");
     for (int i = 0; i < 3; i++) {
         press(lab, KEY_CODE_DOWN);
         assert_fits_everywhere(lab);
