@@ -325,6 +325,7 @@ static void bands_clip_rows(struct bands_layout *layout, const struct look *snap
         layout->omitted_hosts += cell->rows > 0;
         cell->row = BANDS_NO_ROW;
     }
+    layout->lane = BANDS_NO_ROW;
     layout->rows = rows;
 }
 

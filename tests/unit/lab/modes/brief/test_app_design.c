@@ -199,6 +199,37 @@ static void all_requirements_are_visible(void **state)
     }
 }
 
+static void assert_shows_every_process(struct lab *lab)
+{
+    const struct look *snapshot = &lab->model.look;
+    assert_no_flaw(lab);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (catalog[component->kind]->process && !part_is_user(component))
+            assert_shows(lab, component->name);
+}
+
+static void the_picture_has_every_process_of_the_reference_designs(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct design *design = design_of(&lab->model);
+    type(lab, "d");
+    for (uint32_t i = 1; i < briefs_of(&lab->model)->count; i++) {
+        assert_true(design_screen_open(&lab->model, briefs_of(&lab->model)->entries[i].folder));
+        free(design->text);
+        design->text = brief_read_reference_design(design->brief, "pass-1.lab");
+        design_restart(&lab->model);
+        design_enter_stage(&lab->model, STAGE_CHANGE);
+
+        set_size(lab, 24, 80);
+        assert_shows_every_process(lab);
+        set_size(lab, 40, 120);
+        assert_shows_every_process(lab);
+    }
+    close_lab(lab);
+}
+
 static void a_long_plan_is_shown_in_full(void **state)
 {
     (void)state;
@@ -313,6 +344,7 @@ int main(void)
         cmocka_unit_test(fixed_components_stay_and_a_change_can_be_undone),
         cmocka_unit_test(the_check_runs_in_slices_and_an_edit_ends_it),
         cmocka_unit_test(the_picture_and_the_cards_show_the_failed_trial),
+        cmocka_unit_test(the_picture_has_every_process_of_the_reference_designs),
         cmocka_unit_test(a_long_plan_is_shown_in_full),
         cmocka_unit_test(each_primary_has_its_own_replica_row),
         cmocka_unit_test(all_requirements_are_visible),
