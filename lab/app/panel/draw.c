@@ -1,13 +1,12 @@
 /* Lays out the panel's cards, and writes each card's title and figure. */
 #include "lab/app/panel/series.h"
 
-#include "lab/app/view/page.h"
-
 #define MIN_CARD_COLUMNS    24 /* Narrower cards do not stand side by side. */
 #define MIN_PANEL_COLUMNS   16
 #define ROOMY_PANEL_COLUMNS 100
 #define CARD_FIGURE_COLUMNS 9 /* A title that leaves less room has its figure on a second line. */
 #define CARD_AXIS_ROWS      2 /* The markers are above a plot, and the times below it. */
+#define CARD_TARGET_ROWS    3 /* On a phone, a target of this height has 44 px. */
 #define MIN_PLOT_ROWS       2
 #define NEXT_CARD_HINT      " " UI_YOU("›")
 
@@ -161,7 +160,7 @@ static void draw_chart_card(struct canvas *canvas, struct rect card, const struc
     if (has_next)
         canvas_spot(canvas, card.row - grid->top_edge, card.column,
                     ui_min(grid->top_edge + card.rows,
-                           ui_max(TAP_ROWS, grid->top_edge + grid->heading_rows + 1)),
+                           ui_max(CARD_TARGET_ROWS, grid->top_edge + grid->heading_rows + 1)),
                     card.columns, spot_key("C"));
 }
 
