@@ -153,8 +153,9 @@ static bool bands_place_columns(struct bands_layout *layout, struct frame_contex
     if (excess > 0 && !detail->is_compact)
         return false;
 
-    /* The last tier gets a gutter too, as room for a note. */
-    const int gutter = ui_min(BANDS_MAX_GUTTER, ui_max(detail->min_gutter, spare / (gutters + 1)));
+    /* The last tier gets one and a half gutters, as room for a note. */
+    const int share = 2 * spare / (2 * gutters + 3);
+    const int gutter = ui_min(BANDS_MAX_GUTTER, ui_max(detail->min_gutter, share));
     bands_narrow_columns(layout, excess);
     bands_spread_columns(layout, start, end, gutter);
     return true;
