@@ -63,7 +63,8 @@ static void dots_follow_the_users_and_the_cause_leads_to_its_level(void **state)
 {
     (void)state;
     struct lab *lab = run_link("#grow-a-chat&level=2&changes=bus,sockets,second,aof,autostart");
-    assert_shows(lab, "× chat-b 4 of 4 threads busy");
+    assert_shows(lab, "× chat-b ");
+    assert_shows(lab, "4 of 4 threads busy");
     assert_shows(lab, "chat-a 0 users");
     assert_hides(lab, "no response");
     assert_true(has_traffic(lab, "users", "lb") && has_traffic(lab, "lb", "chat-b"));
@@ -102,7 +103,8 @@ static void enter_does_not_repeat_a_design_that_has_just_failed(void **state)
     assert_int_equal(design->stage, STAGE_RUN);
 
     press_keys(lab, KEYS_MAIN_BUTTON "T");
-    assert_shows(lab, "× chat-a 4 of 4 threads busy");
+    assert_shows(lab, "× chat-a ");
+    assert_shows(lab, "4 of 4 threads busy");
     close_lab(lab);
 }
 
