@@ -16,14 +16,6 @@ static const struct mode_list *location_find_list(const struct model *model)
     return NULL;
 }
 
-static const struct mode *location_find_mode(const struct model *model)
-{
-    const struct mode *const *row = modes;
-    while (*row && !((*row)->is_shown && (*row)->is_shown(model)))
-        row++;
-    return *row;
-}
-
 bool location_address_add(struct text *out, const struct model *model)
 {
     const struct mode_list *list = location_find_list(model);
@@ -32,13 +24,13 @@ bool location_address_add(struct text *out, const struct model *model)
         return true;
     }
 
-    const struct mode *mode = location_find_mode(model);
+    const struct mode *mode = modes_find_shown(model);
     return mode && mode->append_address(out, model);
 }
 
 bool location_append_history_key(struct text *out, const struct model *model)
 {
-    const struct mode *mode = location_find_mode(model);
+    const struct mode *mode = modes_find_shown(model);
     if (!location_find_list(model) && mode && mode->append_history_key)
         return mode->append_history_key(out, model);
     return location_address_add(out, model);

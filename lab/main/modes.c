@@ -34,6 +34,14 @@ const struct mode *modes_find_owner(enum shelf shelf)
     return *row;
 }
 
+const struct mode *modes_find_shown(const struct model *model)
+{
+    const struct mode *const *row = modes;
+    while (*row && !((*row)->is_shown && (*row)->is_shown(model)))
+        row++;
+    return *row;
+}
+
 const struct mode *modes_find_by_name(const char *name)
 {
     const struct mode *const *row = modes;

@@ -22,5 +22,7 @@ const struct mode *modes_find_by_path(const char *path, enum shelf shelf);
 const struct mode *modes_find_owner(enum shelf shelf);
 /* Returns the mode with this `name`, or NULL. */
 const struct mode *modes_find_by_name(const char *name);
+/* Returns the mode of the open screen, or NULL. */
+const struct mode *modes_find_shown(const struct model *model);
 
 #endif

@@ -19,5 +19,6 @@
 #include "lab/tools/spof/screen/screen.h"
 
 extern const struct screen *const screens[];
+extern const struct screen position_entry; /* It has no drawing, and is never shown. */
 
 #endif

@@ -259,6 +259,8 @@ bool progress_result_text(struct progress *progress, const struct saved_result *
  * false, with an empty text, if there is none. */
 bool progress_result_find(struct progress *progress, struct saved_result *result, char *text,
                           size_t bytes);
+/* Returns when that result was last stored, or 0. */
+uint64_t progress_result_changed(struct progress *progress, const struct saved_result *result);
 /* Of one subject (NULL: of all), the newest first.  Returns how many there are. */
 uint32_t progress_results(struct progress *progress, const char *topic, const char *subject,
                           struct saved_result *to, uint32_t most);

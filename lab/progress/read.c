@@ -199,20 +199,35 @@ uint32_t progress_notes(struct progress *progress, uint64_t meeting_ms, const ch
     return count;
 }
 
+static sqlite3_stmt *rows_of_result(struct progress *progress, const struct saved_result *result)
+{
+    sqlite3_stmt *rows = rows_about(progress,
+                                    "SELECT number, words, changed FROM result"
+                                    " WHERE subject=? AND started=? AND topic=? AND name=?",
+                                    result->subject, result->started_ms);
+    if (!rows)
+        return NULL;
+
+    sqlite3_bind_int64(rows, 2, (int64_t)result->started_ms);
+    sqlite3_bind_text(rows, 3, result->topic, -1, SQLITE_STATIC);
+    sqlite3_bind_text(rows, 4, result->name, -1, SQLITE_STATIC);
+    return rows;
+}
+
+uint64_t progress_result_changed(struct progress *progress, const struct saved_result *result)
+{
+    uint64_t changed_ms = 0;
+    for (sqlite3_stmt *rows = rows_of_result(progress, result); rows_next(rows);)
+        changed_ms = row_time(rows, 2);
+    return changed_ms;
+}
+
 bool progress_result_find(struct progress *progress, struct saved_result *result, char *text,
                           size_t bytes)
 {
     bool found = false;
-    sqlite3_stmt *rows = rows_about(progress,
-                                    "SELECT number, words FROM result"
-                                    " WHERE subject=? AND started=? AND topic=? AND name=?",
-                                    result->subject, result->started_ms);
+    sqlite3_stmt *rows = rows_of_result(progress, result);
     text[0] = 0;
-    if (!rows)
-        return false;
-    sqlite3_bind_int64(rows, 2, (int64_t)result->started_ms);
-    sqlite3_bind_text(rows, 3, result->topic, -1, SQLITE_STATIC);
-    sqlite3_bind_text(rows, 4, result->name, -1, SQLITE_STATIC);
     while (rows_next(rows)) {
         result->number = sqlite3_column_int64(rows, 0);
         row_text(rows, 1, text, bytes);

@@ -83,7 +83,8 @@ struct mode {
     /* Describes where on the learning path the screen is. Returns false if it is not on the path.
      */
     bool (*get_position)(struct path_position *position, const struct model *model);
-    /* Moves the screen, which has just been opened for that step, to a stored position. */
+    /* Moves the screen, which has just been opened for that step, to a stored position. The
+     * position's number is 0 if the step starts afresh. */
     void (*restore_position)(struct model *model, const struct path_position *position);
     /* Called before an address replaces whichever screen is open. */
     void (*prepare_to_leave)(struct model *model);

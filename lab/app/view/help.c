@@ -252,9 +252,9 @@ static int measure_menu_button(const struct model *model, const struct canvas *c
 
 void chrome_menu(const struct model *model, struct canvas *canvas)
 {
-    static const struct action home_rows[] = {{"s", .words = {"Sandbox", "샌드박스"}},
+    static const struct action home_rows[] = {{"d", .words = {"System design", "시스템 설계"}},
                                               {"c", .words = {"On call", "온콜"}},
-                                              {"d", .words = {"System design", "시스템 설계"}},
+                                              {"s", .words = {"Sandbox", "샌드박스"}},
                                               {"g", .words = {"Study group", "스터디 모임"}},
                                               {"/", .words = {"Search", "검색"}},
                                               {"?", .words = {"Help", "도움말"}}};

@@ -9,6 +9,7 @@
 #include "lab/course/path/home_faq.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/files/file_system.h"
+#include "lab/course/path/path_stages.h"
 
 struct home *home_of(const struct model *model)
 {
@@ -101,8 +102,12 @@ bool home_numbered(const struct model *model, uint32_t number, uint32_t *at)
 
 uint32_t home_next(const struct model *model)
 {
-    if (!home_of(model)->by_chapter && home_get_loaded_experiments(model)->count)
-        return path_choose_home_cursor(model, path_find_next(model, PATH_END));
+    if (home_shows_stages(model))
+        return HOME_PATH;
+    if (!home_of(model)->by_chapter && home_get_loaded_experiments(model)->count) {
+        const uint32_t step = path_find_next(model, PATH_END);
+        return path_is_practice(model, step) ? HOME_ALL_QUESTIONS : step;
+    }
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (!home_of(model)->done[i])
             return i;

@@ -6,11 +6,13 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/lesson/lesson.h"
 
-#define HOME_LESSONS 64
+#define HOME_LESSONS        64
+#define HOME_MEETING_TITLES 8
 
 struct home {
-    uint32_t cursor;         /* A step of the path (path.h), HOME_MEETING or HOME_ALL_QUESTIONS. */
+    uint32_t cursor;         /* A step of the path (path.h), or one of the HOME_ rows below. */
     bool is_in_topic;        /* The arrow keys select a step, and not a topic. */
+    bool has_begun;          /* This is no longer the first visit. */
     struct lesson **lessons; /* the program's own, then the user's */
     uint32_t lesson_count;
     bool done[HOME_LESSONS], begun[HOME_LESSONS]; /* by index in the list */
@@ -25,11 +27,14 @@ struct home {
     uint64_t review_due_ms;
     bool half_done;                         /* a meeting was left so ... */
     uint32_t meeting_at, meeting_questions; /* ... at this one, from 1, of so many */
-    char trouble[300];                      /* a lesson that cannot be read */
+    char meeting_titles[HOME_MEETING_TITLES][LANGUAGES][256]; /* Its agenda. */
+    uint32_t meeting_title_index; /* The row of the agenda at which it resumes. */
+    char trouble[300];            /* a lesson that cannot be read */
 };
 
 struct home *home_of(const struct model *model);
 
+#define HOME_PATH          1001u /* The row of stages, on which Enter continues. */
 #define HOME_MEETING       1002u
 #define HOME_ALL_QUESTIONS 1003u
 
@@ -51,8 +56,11 @@ uint32_t home_move(struct home *home, uint32_t *cursor, int by);
 /* Returns the row after this lesson in the chosen view. Its lesson is HOME_NO_LESSON at the end. */
 struct home_row home_after(const struct home *home, uint32_t lesson);
 
-/* Sets the cursor. If the chosen view lacks that row, it selects a lesson instead. */
+/* Sets the cursor. The row of stages stands for a level or an incident. If the chosen view lacks
+ * the row, it selects a lesson instead. */
 void home_select(struct model *model, uint32_t cursor);
+bool home_shows_stages(const struct model *model);
+/* Returns whether the arrow keys select the steps of a topic or a stage. */
 bool home_is_in_topic(const struct model *model);
 /* On a phone, the steps of a topic replace the rest of home. */
 bool home_shows_only_steps(const struct model *model);
@@ -69,7 +77,7 @@ void home_release(struct model *model);
 bool home_folder(struct model *model, const char *folder, uint32_t *at);
 
 bool home_numbered(const struct model *model, uint32_t number, uint32_t *at); /* of the list */
-/* Returns the first unfinished step that the chosen view lists. */
+/* Returns the row of stages, or else the first unfinished step that the chosen view lists. */
 uint32_t home_next(const struct model *model);
 /* A lesson of the list with all of its text, which is read when it is first asked for; NULL: it has
  * an error, and the message line says where. */

@@ -10,20 +10,22 @@ _Static_assert(DRILLS_MAX <= PATH_KIND_STEPS, "each drill can be a step");
 
 static const struct state_type home_drills_type = {sizeof(struct home_drills)};
 
-static struct saved_result make_drill_result(const char *id)
+struct saved_result home_make_drill_work_key(const char *id)
 {
-    struct saved_result result = {.topic = "drill", .name = "passed", .number = 1};
-    text_add(&TEXT(result.subject), id);
-    return result;
+    struct saved_result key = {.topic = "drill-work", .name = "journal"};
+    text_add(&TEXT(key.subject), id);
+    return key;
 }
 
 void home_restore_drills(const struct model *model)
 {
     struct home_drills *drills = model_state(model, &home_drills_type);
-    for (uint32_t i = 0; i < drills->count; i++) {
-        struct saved_result result = make_drill_result(drills->items[i].id);
-        drills->is_passed[i] |=
-            progress_result_find(model->progress, &result, result.words, sizeof result.words);
+    for (uint32_t i = 0; model->progress && i < drills->count; i++) {
+        const char *id = drills->items[i].id;
+        struct saved_result work = home_make_drill_work_key(id);
+        progress_result_find(model->progress, &work, work.words, sizeof work.words);
+        drills->is_started[i] = work.words[0] != 0;
+        drills->is_passed[i] |= progress_drill_find(model->progress, id, &drills->used_hints[i]);
     }
 }
 
@@ -58,17 +60,22 @@ void home_append_drill_teaser(struct text *to, const struct drill_listing *drill
     text_printf(to, drill->type->teaser.in[language], drill->goal[language]);
 }
 
-void home_mark_drill_passed(struct model *model, uint32_t index)
+void home_mark_drill_started(struct model *model, uint32_t index, bool is_started)
 {
     struct home_drills *drills = model_state(model, &home_drills_type);
-    const struct saved_result result = make_drill_result(drills->items[index].id);
-    if (drills->is_passed[index])
+    drills->is_started[index] = is_started;
+}
+
+void home_mark_drill_passed(struct model *model, uint32_t index, bool used_hints)
+{
+    struct home_drills *drills = model_state(model, &home_drills_type);
+    if (drills->is_passed[index] && (used_hints || !drills->used_hints[index]))
         return;
+
     drills->is_passed[index] = true;
-    if (!path_store_result_text(model, &result, result.words)) {
+    drills->used_hints[index] = used_hints;
+    if (!progress_drill_pass(model->progress, drills->items[index].id, used_hints,
+                             model->wall_ms ? model->wall_ms() : 0))
         progress_repeat_words(model->progress);
-        save_warning_report(model);
-    }
-    if (home_of(model)->cursor == path_make_step(PATH_DRILL, index))
-        home_select(model, path_find_next(model, home_of(model)->cursor));
+    save_warning_report(model);
 }

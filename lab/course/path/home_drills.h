@@ -7,7 +7,8 @@
 
 struct home_drills {
     struct drill_listing items[DRILLS_MAX];
-    bool is_passed[DRILLS_MAX];
+    bool is_passed[DRILLS_MAX], used_hints[DRILLS_MAX];
+    bool is_started[DRILLS_MAX]; /* It has stored commands. */
     uint32_t count;
     bool is_read;
 };
@@ -20,7 +21,10 @@ void home_append_drill_teaser(struct text *to, const struct drill_listing *drill
                               enum language language);
 /* The drill must be one of the listed items. */
 bool home_has_passed_drill(const struct model *model, const struct drill_listing *drill);
-void home_mark_drill_passed(struct model *model, uint32_t index);
+void home_mark_drill_started(struct model *model, uint32_t index, bool is_started);
+void home_mark_drill_passed(struct model *model, uint32_t index, bool used_hints);
+/* Returns the key under which the drill's commands are stored. */
+struct saved_result home_make_drill_work_key(const char *id);
 void home_restore_drills(const struct model *model); /* Reads the stored passes. */
 
 #endif

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #include "lab/course/path/path.h"
+#include "lab/course/path/path_position.h"
+#include "lab/course/path/path_stages.h"
 #include "lab/progress/progress.h"
 #include "lab/tui/canvas/canvas.h"
 
@@ -68,7 +70,13 @@ uint32_t home_move(struct home *home, uint32_t *cursor, int by)
 void home_select(struct model *model, uint32_t cursor)
 {
     struct home *home = home_of(model);
-    cursor = path_choose_home_cursor(model, cursor);
+    if (cursor == HOME_PATH || path_is_practice(model, cursor)) {
+        home->is_in_topic = false;
+        if (home_shows_stages(model))
+            home->cursor = HOME_PATH;
+        return;
+    }
+
     const struct path_topic *topic = path_find_topic(model, cursor, NULL);
     bool lists_only_lessons = home->by_chapter || !home_get_loaded_experiments(model)->count;
     home->cursor = cursor;
@@ -81,10 +89,17 @@ void home_select(struct model *model, uint32_t cursor)
             home->cursor = topic->steps[i];
 }
 
+bool home_shows_stages(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    return home->has_begun && !home->by_chapter && path_list_stage(model, PATH_STAGE_TOPICS).count;
+}
+
 bool home_is_in_topic(const struct model *model)
 {
     const struct home *home = home_of(model);
-    return home->is_in_topic && !home->by_chapter && path_find_topic(model, home->cursor, NULL);
+    return path_is_practice(model, home->cursor) ||
+           (home->is_in_topic && !home->by_chapter && path_find_topic(model, home->cursor, NULL));
 }
 
 bool home_shows_only_steps(const struct model *model)
@@ -104,6 +119,12 @@ void home_switch_view(struct model *model)
 {
     struct home *home = home_of(model);
     struct saved_result view = view_key;
+    /* The chapters have no row of stages, so the lesson nearest to the next step is selected. */
+    if (home->cursor == HOME_PATH || path_is_practice(model, home->cursor)) {
+        const uint32_t step = path_find_resume_step(model);
+        home->cursor = path_find_topic(model, step, NULL) ? step : 0;
+    }
+
     const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
     home->by_chapter = !home->by_chapter;
     bool selects_topic = topic && !home->by_chapter && !home->is_in_topic;

@@ -7,6 +7,7 @@
 #include "lab/app/view/page.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/path/home.h"
+#include "lab/course/path/path_stages.h"
 
 enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 13 };
 enum { MAX_ITEMS = HOME_ROWS + 1 };
@@ -44,10 +45,11 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
 {
     enum language language = model->language;
     const struct page_tab tabs[HOME_TABS] = {
-        [TAB_LESSONS] = {tr(language, "Topics", "주제"), current == TAB_LESSONS ? NULL : "Esc"},
+        [TAB_LESSONS] = {path_get_stage_name(PATH_STAGE_TOPICS, language),
+                         current == TAB_LESSONS ? NULL : "Esc"},
+        [TAB_DESIGN] = {path_get_stage_name(PATH_STAGE_DESIGN, language), "d"},
+        [TAB_ON_CALL] = {path_get_stage_name(PATH_STAGE_ON_CALL, language), "c"},
         [TAB_SANDBOX] = {tr(language, "Sandbox", "샌드박스"), "s"},
-        [TAB_ON_CALL] = {tr(language, "On call", "온콜"), "c"},
-        [TAB_DESIGN] = {tr(language, "System design", "시스템 설계"), "d"},
         [TAB_STUDY_GROUP] = {tr(language, "Study group", "스터디 모임"), "g"}};
     if (!canvas->phone) {
         const char *motto = tr(language, "Practice failures in a simulation.",

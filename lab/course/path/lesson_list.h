@@ -9,7 +9,7 @@
 #include "lab/course/path/home.h"
 #include "lab/tui/ui/text.h"
 
-enum home_tab { TAB_LESSONS, TAB_SANDBOX, TAB_ON_CALL, TAB_DESIGN, TAB_STUDY_GROUP, HOME_TABS };
+enum home_tab { TAB_LESSONS, TAB_DESIGN, TAB_ON_CALL, TAB_SANDBOX, TAB_STUDY_GROUP, HOME_TABS };
 
 /* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Topics". */
 void home_header(const struct model *model, struct canvas *canvas, enum home_tab current);

@@ -7,6 +7,8 @@
 #include "lab/app/open/open.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/path/path_items.h"
+#include "lab/course/path/path_position.h"
+#include "lab/course/path/path_stages.h"
 
 #define QUESTION_MINUTES 2 /* A further question does not state its length. */
 
@@ -72,9 +74,18 @@ static struct path_step_info describe_on_call_step(const struct model *model, ui
 static struct path_step_info describe_brief_step(const struct model *model, uint32_t index,
                                                  enum language language)
 {
-    (void)index;
-    return (struct path_step_info){.title = path_brief_title.in[language],
-                                   .is_done = path_has_passed_brief(model)};
+    if (!index)
+        return (struct path_step_info){.title = path_brief_title.in[language],
+                                       .is_done = path_has_passed_brief(model)};
+
+    const struct path_levels *levels = path_get_levels(model);
+    assert(index <= levels->count);
+    const struct path_level *level = &levels->levels[index - 1];
+    return (struct path_step_info){.title = level->title.in[language],
+                                   .is_done = level->is_passed,
+                                   .is_started = levels->is_started && levels->current == index &&
+                                                 !level->is_passed,
+                                   .used_hints = level->used_hints};
 }
 
 static struct path_step_info describe_takeaways_step(const struct model *model, uint32_t index,
@@ -87,10 +98,14 @@ static struct path_step_info describe_takeaways_step(const struct model *model, 
 static struct path_step_info describe_drill_step(const struct model *model, uint32_t index,
                                                  enum language language)
 {
-    const struct drill_listing *drill = &home_get_drills(model)->items[index];
+    const struct home_drills *drills = home_get_drills(model);
+    const struct drill_listing *drill = &drills->items[index];
     return (struct path_step_info){.title = drill->title[language],
                                    .minutes = drill->minutes,
-                                   .is_done = home_has_passed_drill(model, drill)};
+                                   .is_done = drills->is_passed[index],
+                                   .is_started =
+                                       drills->is_started[index] && !drills->is_passed[index],
+                                   .used_hints = drills->used_hints[index]};
 }
 
 static const struct {
@@ -125,6 +140,8 @@ struct path_step_info path_describe_step(const struct model *model, uint32_t ste
     assert(kind < PATH_KINDS);
     struct path_step_info info = path_kinds[kind].describe(model, step % PATH_KIND_STEPS, language);
     info.heading = path_kinds[kind].heading.in[language];
+    info.is_resumed = info.is_started || path_find_position(model, step, info.is_done);
+    info.is_started |= info.is_resumed && !info.is_done;
     return info;
 }
 
@@ -305,7 +322,8 @@ uint32_t path_choose_step(const struct model *model, const struct path_topic *to
     int chosen = 0, max_priority = 0;
     for (int i = 0; i < topic->step_count; i++) {
         struct path_step_info info = path_describe_step(model, topic->steps[i], LANGUAGE_EN);
-        int priority = 4 * info.is_started + 2 * info.is_due + !info.is_done;
+        int priority = 8 * (info.is_resumed && path_is_last_step(model, topic->steps[i])) +
+                       4 * info.is_started + 2 * info.is_due + !info.is_done;
         if (priority > max_priority) {
             max_priority = priority;
             chosen = i;
@@ -318,7 +336,7 @@ uint32_t path_choose_topic_step(const struct model *model, const struct path_top
 {
     uint32_t step = path_choose_step(model, topic);
     struct path_step_info info = path_describe_step(model, step, LANGUAGE_EN);
-    if (topic->takeaways == PATH_END || info.is_started || info.is_due ||
+    if (topic->takeaways == PATH_END || info.is_resumed || info.is_due ||
         path_count_done(model, topic) < topic->required_count)
         return step;
     return topic->takeaways;
@@ -332,15 +350,6 @@ static uint32_t find_last_takeaways(const struct model *model)
         if (path->topics[i].takeaways != PATH_END)
             return path->topics[i].takeaways;
     return PATH_END;
-}
-
-uint32_t path_choose_home_cursor(const struct model *model, uint32_t step)
-{
-    if (step != PATH_BRIEF_STEP && !path_is_incident(model, step))
-        return step;
-    if (path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS)
-        return home_of(model)->cursor;
-    return find_last_takeaways(model);
 }
 
 /* --- The next step ---------------------------------------------------------------------------- */
@@ -476,7 +485,7 @@ struct path_link path_make_link(const struct model *model, uint32_t from, uint32
 {
     static const struct words next_topic = {{"Next topic", "다음 주제"}};
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
-    if (to == PATH_BRIEF_STEP)
+    if (path_get_kind(to) == PATH_BRIEF)
         return make_link_to_brief();
     if (path_is_incident(model, to))
         return make_link_to_incident(model, to);
@@ -523,18 +532,42 @@ struct path_link path_make_answer_link(const struct model *model,
     return (struct path_link){0};
 }
 
-void path_select(struct model *model, uint32_t step)
+/* The row of stages stays selected, because it shows whichever step is the next. */
+static void path_return_home(struct model *model, uint32_t step)
 {
+    struct home *home = home_of(model);
+    const bool shows_takeaways = path_get_kind(step) == PATH_TAKEAWAYS;
     model_home(model);
     /* The list of chapters has no row that could show the takeaways. */
-    home_of(model)->by_chapter &= path_get_kind(step) != PATH_TAKEAWAYS;
-    home_of(model)->is_in_topic &= step != PATH_END;
-    home_select(model, step == PATH_END ? home_next(model) : step);
+    home->by_chapter &= !shows_takeaways;
+    home->is_in_topic &= step != PATH_END;
+
+    if (step == PATH_END)
+        home_select(model, home_next(model));
+    else if (shows_takeaways || (home->cursor != HOME_PATH && home->cursor != step))
+        home_select(model, step);
+}
+
+void path_select(struct model *model, uint32_t step)
+{
+    path_store_last_step(model, step);
+    path_return_home(model, step);
+}
+
+void path_open_afresh(struct model *model, uint32_t step)
+{
+    if (path_get_kind(step) >= PATH_TAKEAWAYS) {
+        path_select(model, step);
+        return;
+    }
+
+    path_return_home(model, step);
+    screen_enter(model, path_kinds[step / PATH_KIND_STEPS].screen, PATH_ENTRY + step);
 }
 
 void path_open(struct model *model, uint32_t step)
 {
-    path_select(model, step);
+    path_open_afresh(model, step);
     if (path_get_kind(step) < PATH_TAKEAWAYS)
-        screen_enter(model, path_kinds[step / PATH_KIND_STEPS].screen, PATH_ENTRY + step);
+        screen_enter(model, PATH_POSITION_SCREEN, step);
 }

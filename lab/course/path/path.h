@@ -22,9 +22,9 @@ enum path_kind {
     PATH_TOUR,
     PATH_ANSWER,
     PATH_DRILL,
-    PATH_QUESTION,  /* A further question, with its tour if it has one. */
-    PATH_ON_CALL,   /* A link, which is never finished. Its index is the topic's number. */
-    PATH_BRIEF,     /* The brief after the stories. It belongs to no topic, and its index is 0. */
+    PATH_QUESTION, /* A further question, with its tour if it has one. */
+    PATH_ON_CALL,  /* A link, which is never finished. Its index is the topic's number. */
+    PATH_BRIEF, /* The brief after the stories. Its index is a level, or 0 for the present one. */
     PATH_TAKEAWAYS, /* It belongs to a topic, but is not listed among the steps. */
     PATH_KINDS
 };
@@ -79,6 +79,8 @@ struct path_step_info {
     const char *heading, *title;
     uint32_t minutes;
     bool is_done, is_started, is_due;
+    bool is_resumed; /* It opens where it was left. This may hold for a finished step too. */
+    bool used_hints; /* Its solution came from the hints. */
 };
 
 /* The main button at the end of a step. */
@@ -96,6 +98,12 @@ const struct path *path_list_topics(const struct model *model);
 const struct path_topic *path_find_topic(const struct model *model, uint32_t step, int *position);
 struct path_step_info path_describe_step(const struct model *model, uint32_t step,
                                          enum language language);
+/* These give the mark before a step's title in a list, and the note after it. */
+const char *path_choose_step_mark(const struct path_step_info *step);
+void path_append_step_note(struct text *to, const struct path_step_info *step,
+                           enum language language);
+/* Returns what --plain prints after the title instead, such as " (done)". */
+const char *path_get_plain_note(const struct path_step_info *step, enum language language);
 /* Returns the experiment of the step's item, or NULL. */
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
 /* Returns NULL unless the step is a drill. */
@@ -109,9 +117,6 @@ int path_count_stories_if_finished(const struct model *model);
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
 /* Does the same for the topic's row on home, where a finished story shows its takeaways. */
 uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic);
-/* Returns the value of home.cursor that stands for a step. The brief and the incidents have no
- * row on home, so the takeaways, whose button leads to them, stand for them. */
-uint32_t path_choose_home_cursor(const struct model *model, uint32_t step);
 /* Returns the next unfinished step, the takeaways, or PATH_END. The path starts after PATH_END. */
 uint32_t path_find_next(const struct model *model, uint32_t step);
 
@@ -119,9 +124,11 @@ struct path_link path_make_link(const struct model *model, uint32_t from, uint32
 /* The link has no `short_label` if neither a topic nor a lesson uses the experiment. */
 struct path_link path_make_answer_link(const struct model *model,
                                        const struct experiment *experiment);
-/* Both leave the open screen. PATH_END leads home, where the first unfinished step is selected. */
+/* These leave the open screen, and PATH_END leads home. The first only makes the step the next one,
+ * the second opens it where it was left, and the third opens it at its start. */
 void path_select(struct model *model, uint32_t step);
 void path_open(struct model *model, uint32_t step);
+void path_open_afresh(struct model *model, uint32_t step);
 
 /* --- Stories and further questions (path_items.c) --------------------------------------------- */
 
@@ -132,6 +139,9 @@ const struct path_item *path_get_item(const struct model *model, uint32_t step);
 uint32_t path_find_question(const struct model *model, const struct experiment *experiment,
                             int question);
 uint32_t path_find_story(const struct model *model, const char *name);
+/* Returns the name of the topic whose story this is, and otherwise the experiment's own title. */
+struct words path_get_experiment_title(const struct model *model,
+                                       const struct experiment *experiment);
 /* Returns false unless the selected question is a further one whose tour is in another experiment.
  * Otherwise it opens that tour, which frees the open experiment. */
 bool path_open_question_tour(struct model *model, const struct experiment *experiment);

@@ -107,6 +107,19 @@ uint32_t path_find_story(const struct model *model, const char *name)
     return PATH_END;
 }
 
+struct words path_get_experiment_title(const struct model *model,
+                                       const struct experiment *experiment)
+{
+    const struct path_items *list = path_list_items(model);
+    for (uint32_t i = 0; experiment->is_built_in && !experiment->parent && i < list->story_count;
+         i++) {
+        const struct path_topic *topic = path_find_topic(model, path_make_step(PATH_TOUR, i), NULL);
+        if (topic && strcmp(list->items[i].experiment->name, experiment->name) == 0)
+            return topic->name;
+    }
+    return experiment->title;
+}
+
 bool path_open_question_tour(struct model *model, const struct experiment *experiment)
 {
     uint32_t step = path_find_question(model, experiment, questions_find_selected(experiment));

@@ -175,14 +175,9 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
     if (index == EXPERIMENT_NONE || bitset_contains(*get_seen_set(model, kind, index), item))
         return;
 
-    uint32_t cursor = home_of(model)->cursor;
-    bool was_open =
-        path_get_item(model, cursor) && !path_describe_step(model, cursor, LANGUAGE_EN).is_done;
     const struct saved_result result = make_seen_result(experiment, kind, item);
     path_store_result(model, &result);
     *get_seen_set(model, kind, index) |= bitset_of(item);
-    if (was_open && path_describe_step(model, cursor, LANGUAGE_EN).is_done)
-        home_select(model, path_find_next(model, cursor));
 }
 
 /* Each set is read from the progress when it is next needed. */

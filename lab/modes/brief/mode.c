@@ -2,6 +2,7 @@
 #include "lab/modes/brief/mode.h"
 
 #include "lab/app/open/address_messages.h"
+#include "lab/modes/brief/resume.h"
 #include "lab/modes/brief/rules/brief.h"
 #include "lab/modes/brief/screen.h"
 
@@ -88,4 +89,6 @@ const struct mode brief_mode = {
     .append_address = brief_mode_append_address,
     .append_history_key = brief_mode_append_history_key,
     .append_title = level_append_title,
+    .get_position = level_get_position,
+    .restore_position = level_restore_position,
 };

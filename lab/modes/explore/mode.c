@@ -5,6 +5,7 @@
 #include "lab/course/experiment/changes.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/explore/location.h"
+#include "lab/modes/explore/resume.h"
 #include "lab/modes/explore/screen.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/tui/term/host.h"
@@ -48,6 +49,7 @@ static bool explore_mode_open_address(struct model *model, const struct address 
         if (tour && strcmp(tour->name, address->tour) == 0)
             address_mark_used(model, ADDRESS_TOUR);
         explore_restore_tour_stop(model, address);
+        resume_complete_address(model);
         warn_changed_experiment(model, address->version);
         return true;
     }
@@ -144,4 +146,6 @@ const struct mode explore_mode = {
     .append_address = explore_mode_append_address,
     .append_history_key = explore_mode_append_history_key,
     .append_title = explore_mode_append_title,
+    .get_position = resume_get_position,
+    .restore_position = resume_restore_position,
 };

@@ -142,6 +142,7 @@ bool explore_open_from_request(struct model *model, const struct explore_request
         model_tell(model, "%s", reason);
         return false;
     }
+    experiment->title = path_get_experiment_title(model, experiment);
     model_home(model);
     model_show_first(model, &experiment_screen);
     options.start_tour = request->is_on_path && !request->argument_count;

@@ -8,7 +8,10 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/path.h"
+#include "lab/course/path/path_position.h"
+#include "lab/modes/home/card.h"
 #include "lab/modes/home/labels.h"
+#include "lab/modes/home/stages.h"
 #include "lab/modes/home/takeaways.h"
 
 static void print_chapters(const struct home *home, enum language language)
@@ -69,7 +72,7 @@ static void print_topic(const struct model *model, const struct path_topic *topi
         printf("  %s  ", word);
         if (path_get_kind(topic->steps[i]) != PATH_LESSON)
             printf("%s: ", step.heading);
-        printf("%s%s\n", step.title, step.is_done ? tr(model->language, " (done)", " (완료)") : "");
+        printf("%s%s\n", step.title, path_get_plain_note(&step, model->language));
     }
 }
 
@@ -92,10 +95,31 @@ static uint32_t find_suggested_step(const struct model *model)
     uint32_t cursor = home_of(model)->cursor;
     if (takeaways_are_selected(model))
         return path_find_next(model, cursor);
+    if (home_shows_stages(model))
+        return path_find_resume_step(model);
     if (path_find_topic(model, cursor, NULL) &&
         !path_describe_step(model, cursor, model->language).is_done)
         return cursor;
     return path_find_next(model, PATH_END);
+}
+
+static void print_suggested_step(const struct model *model, uint32_t step)
+{
+    const bool shows_takeaways = takeaways_are_selected(model);
+    if (shows_takeaways || !home_shows_stages(model)) {
+        const uint32_t from = shows_takeaways ? home_of(model)->cursor : step;
+        printf("Enter: %s\n", path_make_link(model, from, step).label[model->language]);
+        return;
+    }
+
+    char name[LINE_BYTES] = "", styled[LINE_BYTES] = "", progress[LINE_BYTES];
+    home_card_append_step_name(&TEXT(name), model, step);
+    home_card_append_progress(&TEXT(styled), model, step);
+    ui_unstyled(progress, sizeof progress, styled);
+    printf("Enter: %s: %s", tr(model->language, "Continue", "이어서 하기"), name);
+    if (progress[0])
+        printf(" (%s)", progress);
+    putchar('\n');
 }
 
 static void print_home_menu(const struct model *model)
@@ -103,8 +127,6 @@ static void print_home_menu(const struct model *model)
     const struct home *home = home_of(model);
     const struct path *path = path_list_topics(model);
     uint32_t next = find_suggested_step(model);
-    const struct path_link link =
-        path_make_link(model, takeaways_are_selected(model) ? home->cursor : next, next);
     plain_say(model, WORD_PROGRAM);
     if (home->review)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),
@@ -120,10 +142,14 @@ static void print_home_menu(const struct model *model)
                               : tr(model->language, "List by book chapter", "책 목차로 보기"));
     printf("d  %s\n", model_say(model, WORD_BRIEFS));
     printf("s  %s\n", tr(model->language, "Sandbox", "샌드박스"));
+    if (!takeaways_are_selected(model) && path_count_stories_if_finished(model))
+        printf("w  %s\n", takeaways_save_label.in[model->language]);
+    if (home_shows_stages(model))
+        stages_print(model);
     if (takeaways_are_selected(model))
         takeaways_print(model);
     if (next != PATH_END)
-        printf("Enter: %s\n", link.label[model->language]);
+        print_suggested_step(model, next);
     else if (path->topic_count)
         puts(tr(model->language, "You have finished every topic.", "모든 주제를 마쳤습니다."));
 }
@@ -155,7 +181,9 @@ static void handle_input_line(struct model *model, const char *line)
     else if (!line[0] && find_suggested_step(model) != PATH_END)
         path_open(model, find_suggested_step(model));
     else if (find_experiment_step(model, line, &at))
-        path_open(model, at);
+        path_open_afresh(model, at); /* A script's result must not depend on earlier work. */
+    else if (stages_find_typed_step(model, line) != PATH_END)
+        path_open(model, stages_find_typed_step(model, line));
     else if (is_number && number > 0 && number <= UINT32_MAX &&
              home_numbered(model, (uint32_t)number, &at))
         screen_enter(model, "lesson", at);

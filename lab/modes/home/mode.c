@@ -39,10 +39,10 @@ static bool home_mode_is_shown(const struct model *model)
 
 static bool home_mode_append_address(struct text *to, const struct model *model)
 {
-    if (!home_shows_only_steps(model))
+    const struct path_topic *topic = path_find_topic(model, home_of(model)->cursor, NULL);
+    if (!topic || !home_shows_only_steps(model))
         return true;
 
-    const struct path_topic *topic = path_find_topic(model, home_of(model)->cursor, NULL);
     text_printf(to, "#list=" TOPIC_LIST "&part=%d",
                 (int)(topic - path_list_topics(model)->topics) + 1);
     return true;

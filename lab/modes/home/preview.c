@@ -11,6 +11,7 @@
 #include "lab/course/path/home.h"
 #include "lab/course/path/path.h"
 #include "lab/app/open/open.h"
+#include "lab/modes/home/card.h"
 #include "lab/pictures/picture.h"
 #include "lab/app/input/update.h"
 #include "lab/base/paths/content_paths.h"
@@ -24,23 +25,29 @@ struct preview *preview_of(const struct model *model)
 /* An answer has no picture of its own, and the takeaways need the whole card. */
 bool preview_shows_experiment(const struct model *model)
 {
-    uint32_t cursor = home_of(model)->cursor;
+    uint32_t cursor = home_card_get_step(model);
     if (path_get_kind(cursor) == PATH_QUESTION)
         return path_get_item(model, cursor)->tour != NULL;
     return path_get_kind(cursor) == PATH_TOUR || path_get_kind(cursor) == PATH_ANSWER;
 }
 
+bool preview_has_picture(const struct model *model)
+{
+    const uint32_t step = home_card_get_step(model);
+    return step < home_of(model)->lesson_count || preview_shows_experiment(model) ||
+           (path_get_drill(model, step) && !path_is_incident(model, step));
+}
+
 static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
-           (home_of(model)->cursor < home_of(model)->lesson_count ||
-            path_get_drill(model, home_of(model)->cursor) || preview_shows_experiment(model)) &&
-           !home_shows_only_steps(model) && !update_is_too_small(model);
+           preview_has_picture(model) && !home_shows_only_steps(model) &&
+           !update_is_too_small(model);
 }
 
 static bool is_current(const struct model *model)
 {
-    return preview_of(model)->cursor == home_of(model)->cursor + 1;
+    return preview_of(model)->cursor == home_card_get_step(model) + 1;
 }
 
 /* Returns the preview's model, or NULL if it is not open. A lesson with an error has no preview,
@@ -80,13 +87,13 @@ static void open_tour_in(struct model *preview_model, uint32_t step)
     if (path_get_kind(step) == PATH_ANSWER)
         step = path_make_step(PATH_TOUR, step % PATH_KIND_STEPS);
     if (path_find_topic(preview_model, step, NULL))
-        path_open(preview_model, step);
+        path_open_afresh(preview_model, step);
 }
 
 static void open_selected(struct model *model)
 {
     struct preview *preview = preview_of(model);
-    uint32_t cursor = home_of(model)->cursor;
+    uint32_t cursor = home_card_get_step(model);
     preview->cursor = cursor + 1;
     model->redraw = true;
     if (!preview->model) {

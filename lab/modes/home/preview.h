@@ -11,11 +11,12 @@
 
 struct preview {
     struct model *model; /* NULL until it is first needed. */
-    uint32_t cursor;     /* home.cursor + 1 for the row that was opened last. */
+    uint32_t cursor;     /* The step that was opened last, plus 1. */
     bool paused;
 };
 
 struct preview *preview_of(const struct model *model);
+bool preview_has_picture(const struct model *model);
 bool preview_shows_experiment(const struct model *model);
 bool preview_is_animating(const struct model *model);
 /* Opens the selected row if it has changed, and advances the time. */

@@ -4,12 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/path/path_position.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/path.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
-#include "lab/modes/search/index/results.h"
+#include "lab/modes/home/card.h"
+#include "lab/modes/home/other_rows.h"
+#include "lab/modes/home/stages.h"
 #include "lab/course/path/lesson_list.h"
 #include "lab/base/errors.h"
 #include "lab/base/paths/content_paths.h"
@@ -65,8 +68,11 @@ static void select_step(struct model *model, int delta)
         return;
     }
     home->is_in_topic = home_is_in_topic(model);
-    const struct topics_list list =
-        home->is_in_topic ? topics_list_steps(model) : topics_list_rows(model);
+    struct topics_list list = topics_list_rows(model);
+    if (path_is_practice(model, home->cursor))
+        list = topics_list_practice(model);
+    else if (home->is_in_topic)
+        list = topics_list_steps(model);
     home->cursor =
         list.cursors[step_within((uint32_t)list.selected, delta, (uint32_t)list.count - 1)];
 }
@@ -74,7 +80,7 @@ static void select_step(struct model *model, int delta)
 static bool can_enter_topic(const struct model *model)
 {
     const struct home *home = home_of(model);
-    return !home->by_chapter && !home->is_in_topic && path_find_topic(model, home->cursor, NULL);
+    return !home->by_chapter && !home_is_in_topic(model) && topics_list_steps(model).count;
 }
 
 /* "Go deeper" selects the first optional step that is unfinished, or else the first of them. */
@@ -86,14 +92,25 @@ static uint32_t choose_deeper_step(const struct model *model, const struct path_
     return topic->steps[topic->required_count % topic->step_count];
 }
 
-static void toggle_topic_focus(struct model *model)
+static void enter_topic(struct model *model)
+{
+    struct home *home = home_of(model);
+    const struct topics_list steps = topics_list_steps(model);
+    home->is_in_topic = true;
+    if (takeaways_are_selected(model))
+        home->cursor = choose_deeper_step(model, path_find_topic(model, home->cursor, NULL));
+    else
+        home->cursor = steps.cursors[steps.selected];
+}
+
+static void leave_topic(struct model *model)
 {
     struct home *home = home_of(model);
     const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
-    home->is_in_topic = !home->is_in_topic;
-    if (takeaways_are_selected(model))
-        home->cursor = choose_deeper_step(model, topic);
-    else if (!home->is_in_topic && path_choose_topic_step(model, topic) == topic->takeaways)
+    home->is_in_topic = false;
+    if (!topic)
+        home->cursor = HOME_PATH;
+    else if (path_choose_topic_step(model, topic) == topic->takeaways)
         home->cursor = topic->takeaways;
 }
 
@@ -106,13 +123,6 @@ static const char *steps_key_label(const struct model *model, uint32_t max_scrol
 static bool has_lessons(const struct model *model)
 {
     return home_of(model)->lesson_count > 0;
-}
-
-/* The card's button also shows Enter, so Enter can be dropped from the key bar to make room for
- * Tab. */
-static bool has_room_for_enter(const struct model *model)
-{
-    return has_lessons(model) && !home_has_book(model);
 }
 
 static bool is_review_due(const struct model *model)
@@ -179,7 +189,7 @@ static bool has_questions(const struct model *model)
 
 static void open_all_questions(struct model *model)
 {
-    screen_enter(model, "found", SEARCH_ALL_ANSWERS);
+    other_rows_find(HOME_ALL_QUESTIONS)->open(model);
 }
 
 static bool has_due_review(const struct model *model)
@@ -195,31 +205,26 @@ static void open_due_review(struct model *model)
 static void open_selected_row(struct model *model)
 {
     const struct home *home = home_of(model);
+    uint32_t step = home_card_get_step(model);
     if (takeaways_are_selected(model)) {
-        const uint32_t next = path_find_next(model, home->cursor);
-        if (next == PATH_BRIEF_STEP || path_is_incident(model, next)) {
-            path_open(model, next);
-            return;
-        }
-        home_select(model, next);
+        step = path_find_next(model, step);
+        home_select(model, step);
     }
 
-    if (home->cursor == HOME_ALL_QUESTIONS)
-        open_all_questions(model);
-    else if (home->cursor == HOME_MEETING)
-        screen_enter(model, "meeting", 0);
+    if (other_rows_find(step))
+        other_rows_find(step)->open(model);
     else if (is_review_due(model))
         screen_enter(model, "review", home->cursor);
     else if (home->by_chapter)
         open_lesson(model);
     else
-        path_open(model, home->cursor);
+        path_open(model, step);
 }
 
 /* If the card has shown the tour's first stop, its button is also that stop's button. */
 static void press_card_button(struct model *model)
 {
-    bool has_shown_stop = home_shows_tour_stop(model);
+    bool has_shown_stop = home_card_shows_tour_stop(model);
     open_selected_row(model);
     if (!has_shown_stop || !explore_is_shown(model) ||
         !explore_is_touring(explore_get_state(model)))
@@ -228,46 +233,71 @@ static void press_card_button(struct model *model)
     explore_replay(model); /* The card has played the time before the fault. */
 }
 
-/* A click on a topic shows its steps. If they are shown already, it opens the selected one. */
-static void click_home_item(struct model *model, int32_t item)
+/* The topics are listed anyway, so their stage selects the row itself while it is the present one.
+ */
+static void click_stage(struct model *model, enum path_stage stage)
 {
     struct home *home = home_of(model);
-    uint32_t cursor = (uint32_t)item % TOPICS_TOPIC_ITEM;
-    bool is_topic = item >= TOPICS_TOPIC_ITEM && path_get_kind(cursor) != PATH_KINDS;
-    bool is_on_phone = model->columns < CANVAS_PHONE_COLUMNS, was_selected = cursor == home->cursor;
-    /* The click may have been made on the screen that a key has just closed. */
-    if (!path_find_topic(model, cursor, NULL) && cursor != HOME_MEETING &&
-        cursor != HOME_ALL_QUESTIONS)
+    if (!home_shows_stages(model) || stage >= PATH_STAGES || !path_list_stage(model, stage).count)
         return;
-    home_select(model, cursor);
+
+    home->is_in_topic = stage != PATH_STAGE_TOPICS;
+    home->cursor = stages_choose_step(model, stage);
+    if (stage == PATH_STAGE_TOPICS && !path_is_practice(model, path_find_resume_step(model)))
+        home->cursor = HOME_PATH;
+}
+
+/* A click on a topic shows its steps. If they are shown already, it opens the selected one. */
+static void click_row(struct model *model, int32_t item)
+{
+    struct home *home = home_of(model);
+    const uint32_t cursor = (uint32_t)item % TOPICS_TOPIC_ITEM;
+    const bool is_topic = item >= TOPICS_TOPIC_ITEM && path_get_kind(cursor) != PATH_KINDS;
+    const bool is_on_phone = model->columns < CANVAS_PHONE_COLUMNS;
+    const bool was_selected = cursor == home->cursor;
+    /* The click may have been made on the screen that a key has just closed. */
+    if (path_is_practice(model, cursor) && home_shows_stages(model))
+        home->cursor = cursor;
+    else if (path_find_topic(model, cursor, NULL) || other_rows_find(cursor))
+        home_select(model, cursor);
+    else
+        return;
+
     if (item >= TOPICS_PAGE_ITEM)
         return;
     if (takeaways_are_selected(model) && was_selected)
-        toggle_topic_focus(model);
+        enter_topic(model);
     else if (is_topic && (is_on_phone || !was_selected))
         home->is_in_topic = is_on_phone && !takeaways_are_selected(model);
     else
         open_selected_row(model);
 }
 
+static void click_home_item(struct model *model, int32_t item)
+{
+    if (item >= STAGES_FIRST_ITEM)
+        click_stage(model, (enum path_stage)(item - STAGES_FIRST_ITEM));
+    else
+        click_row(model, item);
+}
+
 static const char *open_key_label(const struct model *model, uint32_t max_scroll)
 {
-    const struct home *home = home_of(model);
+    const uint32_t cursor = home_of(model)->cursor;
     (void)max_scroll;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
-    if (path_get_kind(home->cursor) != PATH_LESSON && home->cursor != HOME_MEETING)
-        return NULL;
-    bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
-    return resumes ? tr(model->language, "continue", "이어서") : NULL;
+    if (cursor == HOME_PATH || cursor == HOME_MEETING ||
+        (path_get_kind(cursor) < PATH_KINDS &&
+         path_describe_step(model, cursor, LANGUAGE_EN).is_resumed))
+        return tr(model->language, "continue", "이어서");
+    return NULL;
 }
 
-static const char *file_key_label(const struct model *model, uint32_t max_scroll)
+/* The way back from the chapters stays on the key line. */
+static bool lists_chapters(const struct model *model)
 {
-    (void)max_scroll;
-    return model->columns < CANVAS_LARGE_COLUMNS
-               ? NULL
-               : tr(model->language, "open your compose file", "compose 파일 열기");
+    return home_of(model)->by_chapter;
 }
 
 static void toggle_pause(struct model *model)
@@ -307,6 +337,7 @@ static void load_home(struct model *model)
 static const struct listener listener = {.load = load_home,
                                          .unload = home_release,
                                          .restored = home_restore_view,
+                                         .left = path_forget_levels,
                                          .closed = preview_close,
                                          .language = preview_sync_language,
                                          .moves = preview_is_animating,
@@ -358,28 +389,17 @@ static const struct action keys[] = {
      IN_HELP,
      {"start", "시작"},
      .call = press_card_button,
-     .here = home_has_book,
-     .says = open_key_label},
-    {"Enter",
-     ON_LINE,
-     {"start", "시작"},
-     .call = press_card_button,
-     .here = has_room_for_enter,
+     .here = has_lessons,
      .says = open_key_label},
     {"->",
      ON_LINE,
-     {"its steps", "학습 순서"},
-     .call = toggle_topic_focus,
+     {"open", "펼치기"},
+     .call = enter_topic,
      .here = can_enter_topic,
      .says = steps_key_label,
      .shown = "→"},
-    {"<-",
-     ON_LINE,
-     {"topics", "주제"},
-     .call = toggle_topic_focus,
-     .here = home_is_in_topic,
-     .shown = "←"},
-    {"Esc", UNLISTED, {"topics", "주제"}, .call = toggle_topic_focus, .here = home_is_in_topic},
+    {"<-", ON_LINE, {"back", "뒤로"}, .call = leave_topic, .here = home_is_in_topic, .shown = "←"},
+    {"Esc", UNLISTED, {"back", "뒤로"}, .call = leave_topic, .here = home_is_in_topic},
     {"r", IF_ROOM, {"review", "복습"}, .call = open_due_review, .here = has_due_review},
     {"a",
      IN_HELP,
@@ -406,9 +426,10 @@ static const struct action keys[] = {
      {"open the whole lesson", "강의 전체 열기"},
      .call = open_lesson,
      .here = is_review_due},
-    {.also = lesson_list_keys},
+    {.also = lesson_list_keys, .here = lists_chapters},
+    {.also = lesson_list_keys, .line = IN_HELP},
     {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
-    {"o", IF_ROOM, {"open a file", "파일 열기"}, .call = press_file, .says = file_key_label},
+    {"o", IN_HELP, {"open your compose file", "compose 파일 열기"}, .call = press_file},
     {"Space",
      IN_HELP,
      {"pause the preview", "미리 보기 멈춤"},

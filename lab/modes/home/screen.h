@@ -12,8 +12,6 @@ extern const struct screen home_screen, language_screen, file_field;
 #define FIELD_FILE     (&file_field)
 
 void view_home(const struct model *model, struct canvas *canvas);
-/* Whether the card shows the first stop of the selected tour, with that stop's button. */
-bool home_shows_tour_stop(const struct model *model);
 void view_language(const struct model *model, struct canvas *canvas);
 void home_ask_language(struct model *model); /* Shown before home on the first start. */
 enum plain_way home_run_plain_mode(struct model *model);

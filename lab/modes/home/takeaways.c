@@ -17,7 +17,7 @@ enum {
     LARGE_CARD_ROWS = 10
 };
 
-static const struct words takeaways_save_label = {{"Save as Markdown", "Markdown 저장"}};
+const struct words takeaways_save_label = {{"Save as Markdown", "Markdown 저장"}};
 
 static const struct experiment_tour *get_selected_story(const struct model *model)
 {

@@ -8,6 +8,8 @@
 #include "lab/course/path/path.h"
 #include "lab/tui/ui/text.h"
 
+extern const struct words takeaways_save_label;
+
 static inline bool takeaways_are_selected(const struct model *model)
 {
     return path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS;

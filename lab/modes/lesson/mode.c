@@ -10,6 +10,7 @@
 #include "lab/base/files/file_system.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/path/home.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/explore/explore.h"
 #include "lab/modes/explore/location.h"
 #include "lab/modes/lesson/flow/flow.h"
@@ -188,6 +189,27 @@ static bool lesson_mode_follow_address(struct model *model, const struct address
     return true;
 }
 
+static bool lesson_mode_get_position(struct path_position *position, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (!is_solo_lesson(flow))
+        return false;
+
+    position->step = flow_lesson_index(model);
+    position->number = flow->completed || home_of(model)->begun[position->step] ||
+                       explore_get_state(model)->position.stop > 0;
+    /* --plain has no prompt at a lesson's end, so it must not return there. */
+    return flow->plain || lesson_mode_append_address(&TEXT(position->text), model);
+}
+
+static void lesson_mode_restore_position(struct model *model, const struct path_position *position)
+{
+    struct address address;
+    address_read(position->text, &address);
+    if (!flow_of(model)->plain)
+        lesson_mode_restore(model, &address);
+}
+
 const struct mode lesson_mode = {
     .name = "lesson",
     .kind = {{"lesson", "강의"}},
@@ -201,4 +223,6 @@ const struct mode lesson_mode = {
     .append_history_key = lesson_mode_append_history_key,
     .append_title = lesson_mode_append_title,
     .follow_address = lesson_mode_follow_address,
+    .get_position = lesson_mode_get_position,
+    .restore_position = lesson_mode_restore_position,
 };

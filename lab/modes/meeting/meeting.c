@@ -158,6 +158,31 @@ uint32_t meeting_get_question_number(const struct model *model)
 }
 
 /* Home and the flow cannot see the meeting, so they get a copy of where it stands. */
+static void publish_agenda(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = &meeting->agenda;
+    struct home *home = home_of(model);
+    memset(home->meeting_titles, 0, sizeof home->meeting_titles);
+    home->meeting_title_index = meeting->at;
+    if (meeting->stage == MEETING_AT_DISCUSSION)
+        home->meeting_title_index = agenda->lesson_count + meeting->stage_index;
+
+    const uint32_t count = agenda->lesson_count + agenda->discussions.count;
+    for (uint32_t row = 0; meeting->started_ms && row < count && row < HOME_MEETING_TITLES; row++) {
+        for (enum language language = 0; language < LANGUAGES; language++) {
+            struct text title = TEXT(home->meeting_titles[row][language]);
+            if (row >= agenda->lesson_count) {
+                text_add(&title, agenda->discussions.items[row - agenda->lesson_count].question);
+                continue;
+            }
+            const struct lesson *subject =
+                meeting_get_subject(model, meeting_find_subject(model, agenda->lessons[row]));
+            text_add(&title, subject ? subject->text[language].title : agenda->lessons[row]);
+        }
+    }
+}
+
 static void publish(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
@@ -165,6 +190,7 @@ static void publish(struct model *model)
     home_of(model)->half_done = meeting->started_ms != 0;
     home_of(model)->meeting_questions = agenda_count_questions(&meeting->agenda);
     home_of(model)->meeting_at = meeting_get_question_number(model);
+    publish_agenda(model);
 }
 
 void meeting_set_stage(struct model *model, enum meeting_stage stage, uint32_t index)

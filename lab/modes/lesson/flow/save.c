@@ -9,6 +9,7 @@
 #include "lab/app/open/save_warning.h"
 #include "lab/course/lesson/run.h"
 #include "lab/course/lesson/wording.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/course/path/home.h"
 #include "lab/session/language/script.h"
@@ -90,16 +91,12 @@ void save_home(struct model *model)
 
 void save_open(struct model *model, struct progress *progress, uint64_t (*clock_ms)(void))
 {
-    struct home *home = home_of(model);
     model->progress = progress;
     model->wall_ms = clock_ms;
     NOTIFY_LISTENERS(model, restored, model);
     path_restore_seen(model);
     save_home(model);
-    home->cursor = home->half_done ? HOME_MEETING
-                   : home->go_on   ? home->go_on - 1
-                   : home->review  ? home->review - 1
-                                   : home_next(model);
+    path_restore_position(model);
     if (!model->message[0])
         save_warning_report(model);
 }
@@ -442,8 +439,6 @@ void save_done(struct model *model)
     flow_of(model)->completed = true;
     home_of(model)->done[flow_lesson_index(model)] = true;
     home_of(model)->begun[flow_lesson_index(model)] = false;
-    if (flow_of(model)->is_on_path && !home_of(model)->by_chapter)
-        home_select(model, flow_make_next_link(model).step);
     if (!model->progress)
         return;
     progress_standing(model->progress, attempt->lesson, &standing);

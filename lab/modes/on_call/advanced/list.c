@@ -8,6 +8,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/course/path/lesson_list.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/on_call/advanced/draw.h"
 
 /* The list has three groups: the incidents that are drills, the other drills, and the numbered
@@ -61,10 +62,11 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
-    const struct drill_listing *drill = get_listed_drill(model, index);
-    if (drill) {
-        text_printf(to, tr(language, "%u min", "%u분"), drill->minutes);
-        return home_has_passed_drill(model, drill) ? UI_GOOD("✓") : UI_LINE("○");
+    if (get_listed_drill(model, index)) {
+        const struct path_step_info step =
+            path_describe_step(model, path_make_step(PATH_DRILL, index), language);
+        path_append_step_note(to, &step, language);
+        return path_choose_step_mark(&step);
     }
 
     index = get_incident_index(model, index);
@@ -80,6 +82,8 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
     }
     if (call->incidents[index].user_owned)
         text_add(to, tr(language, "yours", "직접 만든 장애"));
+    else
+        text_add(to, tr(language, "15 min", "15분"));
     return UI_LINE("○");
 }
 
@@ -99,18 +103,14 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
         ui_selection(canvas, area);
 
     area.row += area.rows / 2;
-    if (canvas->phone) {
-        note[0] = 0;
-        area.column -= 2;
-    }
-    if (!drill)
-        ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
-                 GROUPED(call->incidents[get_incident_index(model, index)].number));
-    ui_text(canvas, area.row, area.column + 7, 0, STYLE_TEXT, mark);
+    ui_text(canvas, area.row, area.column + 2, 0, STYLE_TEXT, mark);
     int column =
-        ui_text_ellipsis(canvas, area.row, area.column + 9, end,
+        ui_text_ellipsis(canvas, area.row, area.column + 4, end,
                          index == call->cursor ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, title);
-    ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - column - 2, note));
+    if (!canvas->phone)
+        ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - column - 2, note));
+    else if (drill && home_get_drills(model)->used_hints[index])
+        ui_text(canvas, area.row + 1, area.column + 4, end, STYLE_MUTED, note);
     canvas_spot(canvas, target.row, target.column, target.rows, target.columns,
                 spot_row((int)index - (int)call->cursor));
 }
@@ -226,6 +226,9 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
     char text[512];
     if (drill) {
         const char *button = drill->type->start_label.in[language];
+        if (path_describe_step(model, path_make_step(PATH_DRILL, call->cursor), language)
+                .is_resumed)
+            button = tr(language, "Continue", "이어서 하기");
         home_append_drill_teaser(&TEXT(text), drill, language);
         return incident_card_draw(
             model, canvas, body,
@@ -242,9 +245,12 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
                 canvas->large ? "\n\n" : "\n",
                 tr(language, "Find the cause and restore the service.",
                    "원인을 찾아 서비스를 복구하세요."));
+    /* Commands and links name an advanced incident by this number. */
+    char number[32] = "";
+    text_printf(&TEXT(number), tr(language, "no. %u", "%u번"), incident->number);
     return incident_card_draw(
         model, canvas, body,
-        &(struct incident_card){incident->title[language], tr(language, "15 min", "15분"), text,
+        &(struct incident_card){incident->title[language], number, text,
                                 tr(language, "Go on call", "온콜 시작"),
                                 call->preview_number == call->cursor + 1 ? call->preview : NULL});
 }
@@ -369,7 +375,7 @@ static void open_list(struct model *model, uint64_t unused)
 
 static const struct action incident_keys[] = {
     {.also = select_keys},
-    {"0-9", ON_LINE, {"choose by number", "번호로 선택"}, .act = press_digit},
+    {"0-9", IN_HELP, {"advanced incident by number", "번호로 심화 장애 선택"}, .act = press_digit},
     {"Enter", ON_LINE, {"start", "시작"}, .call = open_selected},
     {"p", ON_LINE, {"drills", "실습"}, .call = select_first_drill, .here = has_drills},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link},

@@ -11,6 +11,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/course/path/path.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/on_call/advanced/draw.h"
 #include "lab/modes/on_call/rules/play/inspections.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
@@ -39,8 +40,20 @@ static void load_incident_list(struct model *model)
         call->cursor = 0;
 }
 
+/* Enter may have led through several incidents since the list was left. */
+static void select_last_drill(struct model *model)
+{
+    static const struct state_type type = {sizeof(uint32_t)};
+    uint32_t *followed_step = model_state(model, &type);
+    const uint32_t step = path_find_resume_step(model);
+    if (step != *followed_step && path_get_drill(model, step))
+        on_call_of(model)->cursor = step % PATH_KIND_STEPS;
+    *followed_step = step;
+}
+
 void on_call_list(struct model *model)
 {
+    select_last_drill(model);
     model->message[0] = 0;
     on_call_of(model)->typed_number = 0;
     load_incident_list(model);

@@ -64,12 +64,10 @@ static bool drill_take_option(void *user, const struct manual_row *option, const
     return true;
 }
 
-static void drill_store_pass(const char *id, enum language language)
+static void drill_store_pass(const struct drill *drill, enum language language)
 {
-    struct saved_result result = {.topic = "drill", .name = "passed", .number = 1};
     struct progress *progress = progress_open(NULL, wall_ms());
-    text_add(&TEXT(result.subject), id);
-    progress_result(progress, &result, wall_ms());
+    progress_drill_pass(progress, drill_about(drill)->id, drill_used_hints(drill), wall_ms());
     progress_print_words(progress, language);
     progress_close(progress);
 }
@@ -104,7 +102,7 @@ int drill_command(int argc, char **argv, const struct launcher *launcher)
         status = STATUS_FAILED;
     else if (request.is_plain && !request.variant && !request.json.file &&
              !strchr(argv[first], '/'))
-        drill_store_pass(drill_about(drill)->id, language);
+        drill_store_pass(drill, language);
     drill_close(drill);
     if (request.is_plain)
         return batch_flush(status, language);

@@ -59,7 +59,7 @@ static void drill_editing_show_hint(struct model *model)
     else if (file_editor_of(model)->offers_edit)
         file_editor_propose(model, edit.text);
     else
-        drill_show_hint(drill);
+        drill_request_hint(drill);
     drill_view_update(model);
 }
 

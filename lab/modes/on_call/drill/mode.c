@@ -4,6 +4,7 @@
 #include "lab/app/open/address_messages.h"
 #include "lab/app/plain/listing.h"
 #include "lab/course/path/home_drills.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/on_call/drill/screen.h"
 
 static void drill_mode_list_items(enum language language)
@@ -72,6 +73,18 @@ static void drill_mode_append_title(struct text *to, const struct model *model)
     text_add(to, drill_about(drill_view_of(model)->drill)->title[model->language]);
 }
 
+/* A drill restores its own work, because the On call list opens it too. */
+static bool drill_mode_get_position(struct path_position *position, const struct model *model)
+{
+    const struct drill_view *view = drill_view_of(model);
+    if (view->index < 0)
+        return false;
+
+    position->step = path_make_step(PATH_DRILL, (uint32_t)view->index);
+    position->number = view->is_saved;
+    return true;
+}
+
 const struct mode drill_mode = {
     .name = "drill",
     .shelf = SHELF_ON_CALL,
@@ -86,4 +99,5 @@ const struct mode drill_mode = {
     .is_shown = drill_mode_is_shown,
     .append_address = drill_mode_append_address,
     .append_title = drill_mode_append_title,
+    .get_position = drill_mode_get_position,
 };

@@ -8,6 +8,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/input/paste.h"
 #include "lab/app/input/prompt.h"
+#include "lab/app/input/update.h"
 #include "lab/app/open/open.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/on_call/drill/plain.h"
@@ -61,7 +62,7 @@ void drill_view_update(struct model *model)
     drill_view_get_layout(view)->read_picture(view);
     drill_caption(view->drill, &view->caption);
     if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
-        home_mark_drill_passed(model, (uint32_t)view->index);
+        home_mark_drill_passed(model, (uint32_t)view->index, drill_used_hints(view->drill));
     drill_storage_save(model);
     model->redraw = true;
 }
@@ -333,6 +334,8 @@ static enum plain_way drill_view_run_plain(struct model *model)
     /* A script's result must not depend on earlier work, so it gets a drill of its own. */
     struct drill_view *view = drill_view_of(model);
     const struct oncall_options options = {.language = model->language};
+    view->reopens_ending = false;
+    update_finish(model);
     if (drill_can_undo(view->drill)) {
         struct drill *fresh =
             drill_open(drill_about(view->drill)->id, &options, &TEXT_CLEARED(model->message));
@@ -343,12 +346,28 @@ static enum plain_way drill_view_run_plain(struct model *model)
         view->drill = fresh;
     }
 
-    if (plain_drill_run(view->drill, model->language, NULL, false) && view->index >= 0)
-        home_mark_drill_passed(model, (uint32_t)view->index);
+    if (plain_drill_run(view->drill, model->language, NULL, false) && view->index >= 0) {
+        home_mark_drill_passed(model, (uint32_t)view->index, drill_used_hints(view->drill));
+        path_select(model, drill_view_make_link(model).step);
+    }
     return feof(stdin) ? PLAIN_OVER : PLAIN_HOME;
 }
 
-static const struct listener drill_listener = {.closed = drill_view_close,
+/* The last screens have no --plain form, so they open only once it is clear that keys follow. */
+static void drill_view_follow_screen(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    if (!view->drill)
+        return;
+
+    if (view->reopens_ending)
+        drill_view_get_layout(view)->ending_screen->open(model, 0);
+    view->reopens_ending = false;
+    drill_storage_save(model);
+}
+
+static const struct listener drill_listener = {.after_update = drill_view_follow_screen,
+                                               .closed = drill_view_close,
                                                .language = drill_view_set_language,
                                                .moves = drill_view_moves,
                                                .time = drill_view_advance};

@@ -10,6 +10,15 @@
 
 enum { DRILL_UNDO_ITEM = 1, DRILL_TEST_ITEM };
 
+/* How far the learner has come. Progress files contain these numbers. */
+enum drill_stage {
+    DRILL_STAGE_WORKING,
+    DRILL_STAGE_PASSED,
+    DRILL_STAGE_ASKED,    /* An incident's closing question has been shown. */
+    DRILL_STAGE_FINISHED, /* The last page has been shown. */
+    DRILL_STAGES
+};
+
 struct drill_view {
     struct drill *drill; /* NULL if no drill is open. */
     int index;           /* Among home's drills, or -1 for a folder that is not listed. */
@@ -23,6 +32,9 @@ struct drill_view {
     bool has_warned;      /* The next Esc abandons the work. */
     bool is_saved;        /* The last attempt to save the journal has succeeded. */
     size_t saved_bytes;   /* The journal's length at that attempt. */
+    int64_t saved_number; /* The stage and the answer at that attempt. */
+    enum drill_stage stage;
+    bool reopens_ending;  /* The restored work had gone past the console. */
     bool has_submitted;   /* The result of the last line has not been checked yet. */
     bool is_field_pasted; /* The field holds the last line of a paste. */
     bool offers_edit;     /* Enter opens the editor with the next edit made. */

@@ -1,50 +1,69 @@
-/* Saves the unfinished work of a listed drill with the learner's progress, and restores it. */
+/*
+ * Saves the work on a listed drill with the learner's progress, and restores it.
+ *
+ * The record's text is the journal. Its number is the stage, plus DRILL_STAGES times the number of
+ * the selected answer to an incident's closing question.
+ */
 #include "lab/modes/on_call/drill/screen.h"
 
 #include <stdlib.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/course/path/path.h"
+#include "lab/course/path/path_position.h"
 
-static struct saved_result drill_storage_make_key(const struct drill *drill)
+/* Esc leads from the last page to the console, which must not take the stage back. */
+static void drill_storage_update_stage(struct model *model)
 {
-    struct saved_result key = {.topic = "drill-work", .name = "journal"};
-    text_add(&TEXT(key.subject), drill_about(drill)->id);
-    return key;
-}
+    struct drill_view *view = drill_view_of(model);
+    enum drill_stage shown = DRILL_STAGE_FINISHED;
+    if (model->screen == &drill_question_screen)
+        shown = DRILL_STAGE_ASKED;
+    else if (model->screen != &drill_ending_screen && model->screen != &drill_result_screen)
+        shown = DRILL_STAGE_PASSED;
 
-static bool drill_storage_write(struct model *model, const char *journal)
-{
-    const struct saved_result key = drill_storage_make_key(drill_view_of(model)->drill);
-    return path_store_result_text(model, &key, journal);
-}
-
-static bool drill_storage_has_work(const struct drill *drill)
-{
-    return drill_can_undo(drill) && drill_verdict(drill) != DRILL_PASSED;
-}
-
-/* Returns 0 if there is nothing to keep, so that a passed drill starts afresh. */
-static size_t drill_storage_count_bytes(const struct drill *drill)
-{
-    if (!drill_storage_has_work(drill))
-        return 0;
-    return drill_journal_get(drill)->used;
+    if (drill_verdict(view->drill) != DRILL_PASSED)
+        view->stage = DRILL_STAGE_WORKING;
+    else if (shown > view->stage)
+        view->stage = shown;
 }
 
 void drill_storage_save(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     const struct text *journal = drill_journal_get(view->drill);
-    const size_t bytes = drill_storage_count_bytes(view->drill);
-    if (view->index < 0 || bytes == view->saved_bytes)
+    const size_t bytes = drill_can_undo(view->drill) ? journal->used : 0;
+    struct saved_result record = home_make_drill_work_key(drill_about(view->drill)->id);
+    drill_storage_update_stage(model);
+    if (view->stage != DRILL_STAGE_WORKING)
+        record.number =
+            view->stage + DRILL_STAGES * (view->has_selected_answer + (int64_t)view->answer);
+    if (view->index < 0 || (bytes == view->saved_bytes && record.number == view->saved_number))
         return;
 
     view->saved_bytes = bytes;
-    if (bytes)
-        view->is_saved = !journal->cut && drill_storage_write(model, journal->at);
-    else
-        drill_storage_write(model, "");
+    view->saved_number = record.number;
+    if (bytes) {
+        view->is_saved = !journal->cut && path_store_result_text(model, &record, journal->at);
+    } else {
+        view->is_saved = false;
+        path_store_result_text(model, &record, "");
+    }
+    home_mark_drill_started(model, (uint32_t)view->index, view->is_saved);
+}
+
+static void drill_storage_restore_ending(struct drill_view *view, int64_t number)
+{
+    if (number < 0 || drill_verdict(view->drill) != DRILL_PASSED)
+        return;
+
+    view->stage = (enum drill_stage)(number % DRILL_STAGES);
+    view->reopens_ending = view->stage >= DRILL_STAGE_ASKED;
+    const int64_t answer_number = number / DRILL_STAGES;
+    if (answer_number && answer_number <= diagnosis_count_answers(view->drill)) {
+        view->answer = (uint32_t)answer_number - 1;
+        view->has_selected_answer = true;
+        view->has_answered = view->stage == DRILL_STAGE_FINISHED;
+    }
 }
 
 void drill_storage_restore(struct model *model)
@@ -53,15 +72,20 @@ void drill_storage_restore(struct model *model)
     if (view->index < 0)
         return;
 
-    struct saved_result key = drill_storage_make_key(view->drill);
+    /* A finished drill starts afresh once the learner has moved on. */
+    struct saved_result record = home_make_drill_work_key(drill_about(view->drill)->id);
     char *journal = xcalloc(DRILL_JOURNAL_BYTES, 1);
-    if (progress_result_find(model->progress, &key, journal, DRILL_JOURNAL_BYTES))
+    if (progress_result_find(model->progress, &record, journal, DRILL_JOURNAL_BYTES) &&
+        (record.number % DRILL_STAGES != DRILL_STAGE_FINISHED ||
+         path_is_last_step(model, path_make_step(PATH_DRILL, (uint32_t)view->index))))
         drill_journal_replay(view->drill, journal);
     free(journal);
 
+    drill_storage_restore_ending(view, record.number);
     view->saved_bytes = drill_journal_get(view->drill)->used;
-    view->is_saved = drill_storage_has_work(view->drill);
-    if (view->is_saved)
+    view->saved_number = record.number;
+    view->is_saved = drill_can_undo(view->drill);
+    if (view->is_saved && !view->reopens_ending)
         model_tell(model, "%s",
                    tr(model->language, "Restored. Type undo all to start over.",
                       "작업을 복원했습니다. 처음부터 하려면 undo all을 입력하세요."));
@@ -70,5 +94,6 @@ void drill_storage_restore(struct model *model)
 bool drill_storage_has_unsaved_work(const struct model *model)
 {
     const struct drill_view *view = drill_view_of(model);
-    return drill_storage_has_work(view->drill) && !view->is_saved;
+    return drill_can_undo(view->drill) && drill_verdict(view->drill) != DRILL_PASSED &&
+           !view->is_saved;
 }

@@ -38,6 +38,14 @@ static bool is_item_open(struct lab *lab, const char *kind, const char *name, co
     if (strcmp(kind, "brief") == 0)
         return (model->screen == PLACE_DESIGN || model->screen == PLACE_LEVEL) && shows(lab, title);
     location_title_add(&TEXT(open_title), model);
+    /* A topic's story opens under the topic's name. */
+    if (model->screen == &experiment_screen) {
+        const struct experiment *listed =
+            home_get_experiments(model)
+                ->items[home_find_experiment(model, explore_get_state(model)->experiment->name)];
+        if (strcmp(listed->title.in[LANGUAGE_EN], title) == 0)
+            title = path_get_experiment_title(model, listed).in[LANGUAGE_EN];
+    }
     return strcmp(open_title, title) == 0 &&
            (model->screen == &experiment_screen) == (strcmp(kind, "explore") == 0);
 }

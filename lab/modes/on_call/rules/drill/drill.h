@@ -70,7 +70,10 @@ enum drill_enter {
 enum drill_enter drill_next_enter(const struct drill *drill);
 /* Presses Enter on an empty line. `line` receives the text for the input field, or "". */
 void drill_press_enter(struct drill *drill, struct text *line);
-void drill_show_hint(struct drill *drill);
+void drill_request_hint(struct drill *drill); /* Shows a hint that a key has asked for. */
+/* Returns whether the hints have supplied one of the changes. Hints on where to look do not count.
+ */
+bool drill_used_hints(const struct drill *drill);
 /* Returns false and appends nothing unless the hint for the present state has been shown. */
 bool drill_append_shown_hint(const struct drill *drill, struct text *to);
 /* Returns true if the next command only changes one file, and gives that file's new text. */

@@ -344,6 +344,17 @@ void drill_show_hint(struct drill *drill)
     drill->hinted = drill->advice.name;
 }
 
+void drill_request_hint(struct drill *drill)
+{
+    drill_journal_append(drill, DRILL_INPUT_HINT, "");
+    drill_show_hint(drill);
+}
+
+bool drill_used_hints(const struct drill *drill)
+{
+    return drill->progress.used_hints;
+}
+
 bool drill_append_shown_hint(const struct drill *drill, struct text *to)
 {
     if (strcmp(drill->hinted, drill->advice.name) != 0)
@@ -368,7 +379,7 @@ void drill_press_enter(struct drill *drill, struct text *line)
     enum drill_enter enter = drill_next_enter(drill);
     text_clear(line);
     if (enter == DRILL_ENTER_HINT)
-        drill_show_hint(drill);
+        drill_request_hint(drill);
     else if (enter != DRILL_ENTER_NOTHING)
         drill_next_command_add(drill, line);
 }

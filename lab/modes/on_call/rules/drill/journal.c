@@ -89,6 +89,9 @@ static void drill_journal_apply(struct drill *drill, const struct drill_input *i
     case DRILL_INPUT_DISCARD:
         drill_discard_incomplete(drill);
         break;
+    case DRILL_INPUT_HINT:
+        drill_request_hint(drill);
+        break;
     case DRILL_INPUT_BUFFER:
     case DRILL_INPUT_MODIFIED_BUFFER:
         editor->is_modified = input->kind == DRILL_INPUT_MODIFIED_BUFFER;

@@ -222,6 +222,7 @@ static void drill_observe_command(struct drill *drill)
     if (drill->checkpoint_count)
         drill->checkpoints[drill->checkpoint_count - 1]->is_change = true;
     drill->line.has_changed = true;
+    drill->progress.used_hints |= drill->line.was_hinted;
 }
 
 /* Runs the lab command into which the shell has translated a line. */
@@ -359,6 +360,8 @@ bool drill_submit_line(struct drill *drill, const char *line)
                                       .started_ns = drill_now(drill),
                                       .was_offered = strcmp(line, offer) == 0,
                                       .is_builtin = true};
+    drill->line.was_hinted = strcmp(drill->hinted, drill->advice.name) == 0 &&
+                             (drill->line.was_offered || shell_is_editing(drill_shell(drill)));
     drill_count_restarts(drill);
 
     const struct console console = drill_make_console(drill);

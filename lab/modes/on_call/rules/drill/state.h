@@ -93,6 +93,7 @@ struct drill_progress {
     bool is_measured;   /* A `measure` action has run. */
     struct drill_probe probe;
     uint32_t correction_count;
+    bool used_hints;   /* A hint has supplied a command that changed the system. */
     bool is_corrected; /* A command has changed the system since the failed test. */
 };
 
@@ -137,7 +138,8 @@ struct drill_line {
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed, was_offered;
-    bool has_changed;                 /* One of its commands has changed the system. */
+    bool was_hinted;  /* It is the command or the edit that the latest hint has led to. */
+    bool has_changed; /* One of its commands has changed the system. */
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
     bool is_builtin;                      /* The last command was one of the drill's own. */
@@ -159,6 +161,7 @@ enum drill_input_kind {
     DRILL_INPUT_LINE = 'l',
     DRILL_INPUT_CANCEL = 'c',
     DRILL_INPUT_DISCARD = 'd',
+    DRILL_INPUT_HINT = 'h',
     DRILL_INPUT_BUFFER = 'b',
     DRILL_INPUT_MODIFIED_BUFFER = 'm'
 };
@@ -310,6 +313,7 @@ void drill_print_live_output(struct drill *drill);
 
 /* --- journal.c -------------------------------------------------------------------------------- */
 
+void drill_show_hint(struct drill *drill);
 void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const char *text);
 void drill_journal_append_line(struct drill *drill, const char *line);
 

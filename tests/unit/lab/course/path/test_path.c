@@ -1,5 +1,6 @@
 /* Follows the topics by the main button. Only the ends of lessons are played, to keep it cheap. */
 #include "tests/unit/fixtures/explore_fixture.h"
+#include "lab/course/path/path_position.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
@@ -91,7 +92,7 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     mark_stories_played(lab);
     /* test_path_brief checks the way through the brief and the incidents. */
     for (uint32_t i = 0; path_is_incident(&lab->model, path_make_step(PATH_DRILL, i)); i++)
-        home_mark_drill_passed(&lab->model, i);
+        home_mark_drill_passed(&lab->model, i, false);
     path_continue_after_brief(&lab->model);
     path_select(&lab->model, path->topics[0].takeaways);
     for (int i = 0; i < path->topic_count; i++) {
@@ -188,7 +189,7 @@ static void a_covered_question_is_skipped_but_stays_within_reach(void **state)
     assert_asks(lab, "later");
 
     mark_stories_played(lab);
-    path_open(&lab->model, lesson);
+    path_open_afresh(&lab->model, lesson);
     assert_asks(lab, "concurrent");
     assert_int_equal(flow_act_after(&lab->model), NO_ACT);
     type(lab, "[");
@@ -265,7 +266,8 @@ static void released_ticks_survive_but_cover_no_question(void **state)
     assert_shows(lab, "✓ Redis persistence");
     assert_shows(lab, "✓ Redis replication");
     assert_shows(lab, "✓ Single points");
-    assert_int_equal(home_of(&lab->model)->cursor, path_find_story(&lab->model, "keep-alive"));
+    assert_int_equal(path_find_resume_step(&lab->model),
+                     path_find_story(&lab->model, "keep-alive"));
     assert_false(path_has_covered(
         &lab->model, home_of(&lab->model)->lessons[lesson_numbered(lab, 4)], "survivors"));
     close_lab(lab);
@@ -341,7 +343,7 @@ static void ticks_are_stored_and_exported(void **state)
         assert_int_equal(is_done(lab, PATH_TOUR, i), is_ticked);
         assert_int_equal(is_done(lab, PATH_ANSWER, i), is_ticked);
     }
-    assert_int_equal(home_of(&lab->model)->cursor, path_make_step(PATH_TOUR, 1));
+    assert_int_equal(path_find_next(&lab->model, PATH_END), path_make_step(PATH_TOUR, 1));
     close_lab(lab);
     free(text);
     progress_close(first);

@@ -1,5 +1,6 @@
 /* Checks what follows the last topic: the takeaways as Markdown, the brief, and the incidents. */
 #include "tests/unit/fixtures/phone_fixture.h"
+#include "lab/course/path/path_position.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/modes/lesson/flow/save.h"
@@ -77,7 +78,8 @@ static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(voi
     assert_ptr_not_equal(lab->model.screen, PLACE_HOME);
 
     model_home(&lab->model);
-    assert_shows(lab, "Enter  Next: Grow a chat");
+    assert_int_equal(home_of(&lab->model)->cursor, HOME_PATH);
+    assert_int_equal(path_find_resume_step(&lab->model), PATH_BRIEF_STEP);
     assert_int_equal(path_make_link_after_brief(&lab->model).step, get_incident(lab, "site-down"));
     path_continue_after_brief(&lab->model);
     assert_string_equal(lab->model.screen->name, "drill");
@@ -85,7 +87,7 @@ static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(voi
                      get_incident(lab, "site-down-again"));
 
     for (uint32_t i = 0; path_is_incident(&lab->model, path_make_step(PATH_DRILL, i)); i++)
-        home_mark_drill_passed(&lab->model, i);
+        home_mark_drill_passed(&lab->model, i, false);
     assert_int_equal(path_find_next(&lab->model, get_incident(lab, "chat-lags-again")),
                      get_first_drill(lab));
     close_lab(lab);
@@ -113,14 +115,14 @@ static void home_offers_the_brief_until_a_passed_design_is_stored(void **state)
 
     assert_true(progress_design(progress, &design, "machine one\n", NOW));
     lab = open_with_progress(progress);
-    assert_shows(lab, "You have finished all 7 topics.");
-    assert_shows(lab, "Enter  Next: Grow a chat");
+    assert_shows(lab, "Topics ●●●●●●●");
+    assert_shows(lab, "Grow a chat");
     close_lab(lab);
 
     design.passed = true;
     assert_true(progress_design(progress, &design, "machine two\n", NOW + 1));
     lab = open_with_progress(progress);
-    assert_shows(lab, "Enter  On call");
+    assert_shows(lab, "On call: The site shows 502");
     close_lab(lab);
     progress_close(progress);
     place_remove(&place);
@@ -217,8 +219,9 @@ static void plain_mode_offers_the_markdown_and_the_brief(void **state)
 
     assert_int_equal(place_outage(&place, "--plain --lang en <<END\nw\nEND", output, sizeof output),
                      0);
-    assert_output_has((const char *[]){"You have finished all 7 topics.", "w  Save as Markdown",
-                                       "Enter: Next: Grow a chat", "outage-takeaways.md", NULL});
+    assert_output_has((const char *[]){"w  Save as Markdown", "Topics 7/7",
+                                       "Enter: Continue: Grow a chat", "outage-takeaways.md",
+                                       NULL});
     assert_int_equal(place_files(&place, "outage-takeaways.md", false), 1);
     place_remove(&place);
 }

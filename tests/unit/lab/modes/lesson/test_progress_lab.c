@@ -209,6 +209,8 @@ static struct lab *start_when_due(const struct where *place, enum language langu
     clock_ms += 3 * DAY;
     lab = start(place, language);
     assert_true(home_of(&lab->model)->due[0]);
+    assert_shows(lab, tr(language, "r  Review", "r  복습하기"));
+    type(lab, "j");
     assert_int_equal(home_of(&lab->model)->cursor, 0);
     return lab;
 }
@@ -240,7 +242,7 @@ static void a_right_review_comes_back_later_with_another_question(void **state)
     end(lab);
     clock_ms += 3 * DAY;
     lab = start(&place, LANGUAGE_KO);
-    press(lab, KEY_CODE_ENTER);
+    type(lab, "r");
     assert_string_equal(flow_question(&lab->model)->name, "polite");
     end(lab);
     place_remove(&place);
@@ -263,7 +265,7 @@ static void a_wrong_review_comes_back_the_next_day(void **state)
     end(lab);
     clock_ms += DAY;
     lab = start(&place, LANGUAGE_EN);
-    press(lab, KEY_CODE_ENTER);
+    type(lab, "r");
     assert_string_equal(flow_question(&lab->model)->name, "broker");
     assert_true(flow_of(&lab->model)->review.seed != seed);
     press(lab, KEY_CODE_ESCAPE); /* Leaving without a guess stores nothing. */

@@ -311,10 +311,10 @@ static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **stat
     type(lab, "cp");
     assert_shows(lab, "✓ Turn on the AOF safely");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "step 1 of 4");
+    assert_shows(lab, "✓ passed");
     press(lab, KEY_CODE_ESCAPE);
     assert_string_equal(lab->model.screen->name, "calls");
-    assert_shows(lab, "Start the drill");
+    assert_shows(lab, "Enter  Continue");
     close_lab(lab);
     progress_close(progress);
     place_remove(&place);
@@ -335,7 +335,7 @@ static uint64_t digest_settled_drill(struct lab *lab)
     return session_digest(drill_session(drill_view_of(&lab->model)->drill));
 }
 
-static void unfinished_work_is_restored_until_the_drill_is_passed(void **state)
+static void unfinished_work_is_restored_until_the_drill_is_finished(void **state)
 {
     (void)state;
     struct where place = place_make();
@@ -362,6 +362,8 @@ static void unfinished_work_is_restored_until_the_drill_is_passed(void **state)
     assert_shows(lab, "an edited line");
     run_drill_lines(lab, "wait\nredis-cli config rewrite\ntest\n");
     assert_int_equal(drill_verdict(drill_view_of(&lab->model)->drill), DRILL_PASSED);
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
     close_lab(lab);
 
     lab = open_saved_drill("aof", progress);
@@ -460,7 +462,7 @@ int main(void)
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
         cmocka_unit_test(the_console_names_its_host_and_shows_no_trace_of_the_setup),
         cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
-        cmocka_unit_test(unfinished_work_is_restored_until_the_drill_is_passed),
+        cmocka_unit_test(unfinished_work_is_restored_until_the_drill_is_finished),
         cmocka_unit_test(a_damaged_journal_restores_its_intact_start),
         cmocka_unit_test(search_puts_the_drill_first_when_asked_for_its_job),
     };

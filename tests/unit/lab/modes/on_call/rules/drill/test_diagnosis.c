@@ -74,7 +74,7 @@ static void both_incidents_of_a_pair_open_alike(void **state)
         struct drill *drill = open_incident(incidents[i]);
         struct text opening = TEXT_CLEARED(openings[i % 2]);
         struct drill_caption caption;
-        drill_show_hint(drill);
+        drill_request_hint(drill);
         drill_caption(drill, &caption);
 
         text_printf(&opening, "%s %s %s", drill_about(drill)->goal[LANGUAGE_EN], caption.headline,
