@@ -1,0 +1,245 @@
+/* Tests home on later visits: the row of stages, its panel, and what "Continue" opens. */
+#include "tests/unit/fixtures/main_path_fixture.h"
+#include "tests/unit/fixtures/phone_fixture.h"
+
+#include "lab/course/path/path_position.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/home/lists.h"
+
+static char output[32768];
+
+/* Its learner finished four topics, three levels and one incident, and began the next of each. */
+static struct where copy_released_progress(void)
+{
+    struct where place = place_make();
+    char command[2 * PATH_OF] = "";
+    text_printf(&TEXT(command), "cat '%s/tests/released/progress-0.14.0.db' > '%s'",
+                OUTAGE_SOURCE_DIR, place.file);
+    assert_int_equal(shell_run(command, output, sizeof output), 0);
+    return place;
+}
+
+static void the_stages_appear_after_the_first_step(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    assert_hides(lab, "System design ○");
+    press_keys(lab, KEYS_ENTER "q");
+    assert_shows(lab, "● Redis persistence");
+    assert_shows(lab, "step 2 of 5");
+    kill_program(lab);
+
+    lab = start_program(&place);
+    assert_int_equal(home_of(&lab->model)->cursor, HOME_PATH);
+    assert_shows(lab, "Topics ●○○○○○○   ›   System design ○○○○○○   ›   On call ○○○○○○");
+    assert_shows(lab, "Topics   d System design   c On call   s Sandbox   g Study group");
+    assert_hides(lab, "compose");
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void released_progress_continues_at_its_level(void **state)
+{
+    (void)state;
+    struct where place = copy_released_progress();
+    struct lab *lab = start_program(&place);
+    assert_shows(lab, "Topics ●●●●○○○   ›   System design ●●●●○○   ›   On call ●○○○○○");
+    assert_shows(lab, "level 4 of 6");
+    assert_shows(lab, "Level 3  ✓");
+    assert_hides(lab, "with hints");
+
+    press_keys(lab, KEYS_ENTER);
+    assert_int_equal(design_of(&lab->model)->levels.level, 4);
+    press_keys(lab, KEYS_ESCAPE);
+    press(lab, KEY_CODE_RIGHT);
+    press_keys(lab, "j" KEYS_ENTER);
+    assert_int_equal(design_of(&lab->model)->levels.level, 5);
+    press_keys(lab, KEYS_ESCAPE "jjj" KEYS_ENTER);
+    assert_string_equal(drill_about(drill_view_of(&lab->model)->drill)->id, "site-down-again");
+    assert_true(drill_can_undo(drill_view_of(&lab->model)->drill));
+    kill_program(lab);
+    place_remove(&place);
+}
+
+/* The panel is right of the list, and below the row of stages. */
+static void assert_panel_has_text(struct lab *lab)
+{
+    const int top = page_find(lab, "›").row + 3;
+    int cells = 0;
+    for (int row = top; row < top + 3; row++)
+        for (int column = lab->canvas.columns / 3 + 5; column < lab->canvas.columns - 8; column++)
+            cells += (uint8_t)lab->canvas.cells[row * lab->canvas.columns + column].bytes[0] > 0x20;
+    assert_true(cells > 3);
+}
+
+static void every_row_fits_and_has_a_panel(void **state)
+{
+    static const int sizes[][2] = {{80, 23}, {80, 24}, {120, 30}, {120, 40}, {40, 28}, {40, 42}};
+    (void)state;
+    struct where place = copy_released_progress();
+    struct lab *lab = start_program(&place);
+    struct home *home = home_of(&lab->model);
+    home_mark_drill_passed(&lab->model, 5, true);
+    const struct topics_list lists[] = {topics_list_rows(&lab->model),
+                                        topics_list_practice(&lab->model)};
+    assert_int_equal(lists[0].count, 1 + 7 + 2);
+    assert_int_equal(lists[1].count, 6 + 6);
+
+    for (size_t i = 0; i < LANGUAGES * sizeof sizes / sizeof *sizes; i++) {
+        model_set_language(&lab->model, (enum language)(i % LANGUAGES));
+        page_resize(lab, sizes[i / LANGUAGES][0], sizes[i / LANGUAGES][1]);
+        for (int list = 0; list < 2; list++) {
+            for (int row = 0; row < lists[list].count; row++) {
+                home->cursor = lists[list].cursors[row];
+                page_assert_nothing_cut(lab);
+                if (!lab->canvas.phone)
+                    assert_panel_has_text(lab);
+            }
+        }
+        assert_shows(lab, tr(lab->model.language, "with hints", "힌트 사용"));
+    }
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void a_phone_reaches_each_stage_by_taps(void **state)
+{
+    (void)state;
+    struct where place = copy_released_progress();
+    struct lab *lab = start_program(&place);
+    page_resize(lab, PHONE_COLUMNS, PHONE_ROWS);
+    page_click_on(lab, "On call");
+    page_click_on(lab, "Messages arrive late again");
+    assert_string_equal(drill_about(drill_view_of(&lab->model)->drill)->id, "chat-lags-again");
+
+    page_click_on(lab, "‹");
+    page_click_on(lab, "‹");
+    assert_shows(lab, "incident 6 of 6");
+    page_click_on(lab, "System design");
+    page_click_on(lab, "Level 6");
+    assert_int_equal(design_of(&lab->model)->levels.level, 6);
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void plain_home_lists_the_stages_and_continues(void **state)
+{
+    (void)state;
+    struct where place = copy_released_progress();
+    assert_int_equal(place_outage(&place, "--plain --lang en <<END\n\nEND", output, sizeof output),
+                     0);
+    const char *rest = output;
+    for (const char *const *line =
+             (const char *const[]){
+                 "\nd  design\ns  Sandbox\n", "  level 1  Launch day (done)\n",
+                 "  site-down-again  The site shows 502 again (started)\n",
+                 "Topics 4/7 > System design 3/6 > On call 1/6\n",
+                 "Enter: Continue: Grow a chat: A chat host dies (level 4 of 6)\n",
+                 "A chat host dies", NULL};
+         *line; line++) {
+        const char *found = strstr(rest, *line);
+        if (!found)
+            fail_msg("`%s` is missing from:\n%s", *line, output);
+        else
+            rest = found + strlen(*line);
+    }
+    place_remove(&place);
+}
+
+static void each_topic_has_its_name_on_home_in_its_header(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = page_open(language, 120, 40);
+        for (uint32_t i = 0; i < home_get_loaded_experiments(&lab->model)->count; i++) {
+            const uint32_t step = path_make_step(PATH_TOUR, i);
+            char title[LINE_BYTES] = "";
+            path_open(&lab->model, step);
+            const char *name = path_find_topic(&lab->model, step, NULL)->name.in[language];
+            location_title_add(&TEXT(title), &lab->model);
+            assert_string_equal(title, name);
+            assert_non_null(strstr(page_row(lab, 0), name));
+        }
+        close_lab(lab);
+    }
+}
+
+static void an_answer_keeps_the_learners_numbers(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    char before[LINE_BYTES] = "", after[LINE_BYTES] = "";
+    path_open(&lab->model, path_find_story(&lab->model, "websocket") + PATH_KIND_STEPS);
+    press_keys(lab, "e3" KEYS_ENTER);
+    location_address_add(&TEXT(before), &lab->model);
+    assert_false(script_fields_are_default(&explore_get_state(&lab->model)->experiment->fields));
+    kill_program(lab);
+
+    lab = start_program(&place);
+    press_keys(lab, KEYS_ENTER);
+    location_address_add(&TEXT(after), &lab->model);
+    assert_string_equal(after, before);
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void a_position_that_no_longer_fits_opens_its_step(void **state)
+{
+    static const char *const texts[] = {"",
+                                        "tour",
+                                        "tour,99,0,0,0,0,0,0",
+                                        "tour,2,0,2,9,0,0,0",
+                                        "tour,2,0,3,0,0,7,0",
+                                        "tour,2,0,0,0,0,0,0,gone=yes"};
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        struct path_position position = {.step = path_make_step(PATH_TOUR, 0), .number = 3};
+        text_add(&TEXT(position.text), texts[i]);
+        path_store_position(&lab->model, &position);
+        path_open(&lab->model, position.step);
+        assert_shows(lab, "step 3 of 5");
+    }
+    close_lab(lab);
+}
+
+static void only_a_hinted_change_marks_a_pass(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    const struct drill *drill = open_stored_drill(lab, "site-down");
+    press_keys(lab, KEYS_ENTER KEYS_ENTER KEYS_ENTER); /* The first hint only says where to look. */
+    wait_for_prompt(lab);
+    assert_true(drill_can_undo(drill));
+    assert_false(drill_used_hints(drill));
+
+    /* The mark stays only until one pass has needed no hints. */
+    static const bool passes[][2] = {{true, true}, {false, false}, {true, false}};
+    for (size_t i = 0; i < sizeof passes / sizeof *passes; i++) {
+        home_mark_drill_passed(&lab->model, 0, passes[i][0]);
+        kill_program(lab);
+        lab = start_program(&place);
+        assert_int_equal(home_get_drills(&lab->model)->used_hints[0], passes[i][1]);
+    }
+    kill_program(lab);
+    place_remove(&place);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_stages_appear_after_the_first_step),
+        cmocka_unit_test(released_progress_continues_at_its_level),
+        cmocka_unit_test(every_row_fits_and_has_a_panel),
+        cmocka_unit_test(a_phone_reaches_each_stage_by_taps),
+        cmocka_unit_test(plain_home_lists_the_stages_and_continues),
+        cmocka_unit_test(each_topic_has_its_name_on_home_in_its_header),
+        cmocka_unit_test(an_answer_keeps_the_learners_numbers),
+        cmocka_unit_test(a_position_that_no_longer_fits_opens_its_step),
+        cmocka_unit_test(only_a_hinted_change_marks_a_pass),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
