@@ -61,10 +61,12 @@ static void path_brief_read_texts(struct path_brief *brief, const char *folder,
         script_parse_line(&parsed, line + strspn(line, "`"));
         const struct command *command = &parsed.command;
         if (script_line_is_plain(&parsed, "lab") && count < SAVED_LEVELS_MAX &&
-            strcmp(command_word(command, 1), "level") == 0)
-            text_add(&TEXT(brief->titles[count++][language]), command_word(command, 2));
-        else if (script_line_is_plain(&parsed, "teaser") && count)
+            strcmp(command_word(command, 1), "level") == 0) {
+            text_add(&TEXT(brief->titles[count][language]), command_word(command, 2));
+            count++;
+        } else if (script_line_is_plain(&parsed, "teaser") && count) {
             text_add(&TEXT(brief->teasers[count - 1][language]), command_word(command, 1));
+        }
     }
     (void)fclose(file);
     if (count > brief->level_count)

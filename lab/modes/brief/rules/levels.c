@@ -1,6 +1,8 @@
 /* Implements the rules for sets of changes. See levels.h. */
 #include "lab/modes/brief/rules/internal.h"
 
+#include <stdlib.h>
+
 int levels_find_change(const struct brief_levels *levels, const char *name)
 {
     for (uint32_t i = 0; i < levels->change_count; i++)
@@ -91,4 +93,57 @@ uint64_t levels_parse_names(const struct brief *brief, uint32_t level, const cha
         }
     }
     return changes;
+}
+
+static void levels_free_texts(char *texts[LANGUAGES])
+{
+    for (unsigned i = 0; i < LANGUAGES; i++)
+        free(texts[i]);
+}
+
+void levels_free(struct brief_levels *levels)
+{
+    if (!levels)
+        return;
+
+    for (struct level_change *change = levels->changes;
+         change < levels->changes + LEVELS_MAX_CHANGES; change++) {
+        levels_free_texts(change->title);
+        levels_free_texts(change->effect);
+        levels_free_texts(change->settings);
+        levels_free_texts(change->question);
+        levels_free_texts(change->doubt);
+    }
+
+    for (struct level *level = levels->levels; level < levels->levels + LEVELS_MAX; level++) {
+        levels_free_texts(level->title);
+        levels_free_texts(level->teaser);
+        levels_free_texts(level->story);
+        levels_free_texts(level->goal);
+        for (unsigned i = 0; i < LEVEL_MAX_LESSONS; i++) {
+            free(level->lessons[i].designs);
+            levels_free_texts(level->lessons[i].text);
+        }
+        for (unsigned i = 0; i < LEVEL_MAX_DESIGNS; i++)
+            levels_free_texts(level->designs[i].trade_off);
+    }
+
+    for (struct level_cause *cause = levels->causes; cause < levels->causes + LEVELS_MAX_CAUSES;
+         cause++) {
+        levels_free_texts(cause->sentence);
+        levels_free_texts(cause->mark);
+        free(cause->blamed);
+        free(cause->mark_metrics[0]);
+        free(cause->mark_metrics[1]);
+        free(cause->metrics);
+        free(cause->designs);
+        for (unsigned i = 0; i < CAUSE_MAX_CONDITIONS; i++) {
+            free(cause->conditions[i].metrics);
+            free(cause->conditions[i].threshold);
+        }
+    }
+
+    levels_free_texts(levels->ending);
+    free(levels->template);
+    free(levels);
 }
