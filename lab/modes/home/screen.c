@@ -176,8 +176,15 @@ static bool has_selected_fields(const struct model *model)
 static void edit_selected_fields(struct model *model)
 {
     const struct path_item *item = find_item_with_fields(model);
-    home_open_experiment(model, (uint32_t)item->experiment_index);
-    tradeoffs_open_question(model, questions_find_with_fields(item->experiment));
+    const int question = questions_find_with_fields(item->experiment);
+    const uint32_t step = path_find_question(model, item->experiment, question);
+
+    /* Only a step of the path keeps the numbers after Esc. */
+    if (step == PATH_END)
+        home_open_experiment(model, (uint32_t)item->experiment_index);
+    else
+        path_open(model, step);
+    tradeoffs_open_question(model, question);
     if (explore_is_shown(model) && tradeoffs_has_fields(model))
         tradeoffs_edit_field(model, 0);
 }
