@@ -21,7 +21,7 @@ static void position_restore(struct model *model, uint64_t item)
         return;
 
     const struct path_position *position =
-        path_find_position(model, step, path_describe_step(model, step, LANGUAGE_EN).is_done);
+        path_find_position(model, step, path_is_step_done(model, step));
     mode->restore_position(model, position ? position : &(struct path_position){.step = step});
 }
 

@@ -49,11 +49,6 @@ int home_find_drill(const struct model *model, const char *id)
     return -1;
 }
 
-bool home_has_passed_drill(const struct model *model, const struct drill_listing *drill)
-{
-    return home_get_drills(model)->is_passed[drill - home_get_drills(model)->items];
-}
-
 void home_append_drill_teaser(struct text *to, const struct drill_listing *drill,
                               enum language language)
 {

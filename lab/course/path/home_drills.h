@@ -19,8 +19,6 @@ const struct home_drills *home_get_drills(const struct model *model);
 int home_find_drill(const struct model *model, const char *id);
 void home_append_drill_teaser(struct text *to, const struct drill_listing *drill,
                               enum language language);
-/* The drill must be one of the listed items. */
-bool home_has_passed_drill(const struct model *model, const struct drill_listing *drill);
 void home_mark_drill_started(struct model *model, uint32_t index, bool is_started);
 void home_mark_drill_passed(struct model *model, uint32_t index, bool used_hints);
 /* Returns the key under which the drill's commands are stored. */

@@ -90,7 +90,7 @@ struct path_link {
     char label[LANGUAGES][200];      /* "Next lesson: RDB snapshots" */
 };
 
-/* --- Topics and steps (path.c) ---------------------------------------------------------------- */
+/* --- Topics and steps (path.c, path_next.c, path_marks.c) ------------------------------------- */
 
 /* The result belongs to the model. Every topic has at least one step. */
 const struct path *path_list_topics(const struct model *model);
@@ -108,6 +108,7 @@ const char *path_get_plain_note(const struct path_step_info *step, enum language
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
 /* Returns NULL unless the step is a drill. */
 const struct drill_listing *path_get_drill(const struct model *model, uint32_t step);
+bool path_is_step_done(const struct model *model, uint32_t step);
 bool path_is_incident(const struct model *model, uint32_t step);
 /* Counts only the required steps. */
 int path_count_done(const struct model *model, const struct path_topic *topic);

@@ -267,7 +267,7 @@ static void resume_tour_behind_answer(struct model *model, uint32_t answer_step)
 {
     const uint32_t step = path_make_step(PATH_TOUR, answer_step % PATH_KIND_STEPS);
     const struct path_position *stored =
-        path_find_position(model, step, path_describe_step(model, step, LANGUAGE_EN).is_done);
+        path_find_position(model, step, path_is_step_done(model, step));
     if (!stored)
         return;
 

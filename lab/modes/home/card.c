@@ -33,7 +33,7 @@ static int find_stop_number(const struct model *model, uint32_t step, int *count
 {
     const struct path_item *item = path_get_item(model, step);
     const struct path_position *position =
-        path_find_position(model, step, path_describe_step(model, step, LANGUAGE_EN).is_done);
+        path_find_position(model, step, path_is_step_done(model, step));
     if (!item || !item->tour || !position || position->number > (uint32_t)item->tour->stop_count)
         return 0;
     *count = item->tour->stop_count;
