@@ -57,7 +57,6 @@ static void drill_print_verdict(const struct drill_player *player)
     if (*drill_get_summary(player->drill)) {
         puts(tr(player->language, "The main commands of this drill:", "이 실습의 핵심 명령:"));
         puts(drill_get_summary(player->drill));
-        putchar('\n');
     }
 
     struct advice runbook = drill_make_runbook(player->drill);
