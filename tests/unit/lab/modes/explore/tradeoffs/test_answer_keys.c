@@ -301,7 +301,7 @@ static void selecting_a_block_scrolls_it_into_view(void **state)
     assert_int_equal(tiny.model->scroll, 0);
     page_click_on(tiny.lab, "max-connections=2");
     tiny_send_keys("y");
-    assert_text_has(tiny.model->message, "Copied block 4.");
+    assert_text_has(tiny.model->message, "Copied item 4.");
     tiny_send_keys("7 Esc i");
     assert_int_equal(get_view()->selected_step, 0);
     assert_int_equal(tiny.model->scroll, 0);
