@@ -3,6 +3,7 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/view/advice_page.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/console.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
@@ -54,10 +55,11 @@ static void drill_result_draw(const struct model *model, struct canvas *canvas)
 {
     const struct path_link link = drill_view_make_link(model);
     const struct advice_page page = drill_result_make_page(model);
-    const struct rect area = advice_page_draw(&page, model, canvas);
+    advice_page_draw(&page, model, canvas);
 
     bool padded = canvas->large || canvas->phone;
-    struct rect buttons = {area.row + area.rows + 1 + canvas->large, area.column, 1, area.columns};
+    struct rect buttons = button_row_get_area(canvas);
+    buttons.row += padded;
     bool is_at_end = model->scroll >= canvas->scroll_most;
     if (canvas->phone && canvas->scroll_most)
         page_scroll_button(canvas, &buttons, is_at_end ? "Home" : "PgDn", is_at_end);

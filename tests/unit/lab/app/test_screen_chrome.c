@@ -168,19 +168,19 @@ static const struct scene scenes[] = {
     {"drill", BUTTON_IN_ROW, .address = "#drill=site-down"},
     {"cause-question", BUTTON_IN_ROW, .prepare = pass_with_hints},
     {"cause", BUTTON_IN_ROW, .keys = "1\n"},
-    {"runbook", .address = "#drill=reuse", .prepare = pass_with_hints},
+    {"runbook", BUTTON_IN_ROW, .address = "#drill=reuse", .prepare = pass_with_hints},
     {"phone", BUTTON_IN_ROW, .address = "#error-pages"},
     {"call", BUTTON_IN_ROW, .prepare = acknowledge_page},
     {"retro", .prepare = escalate_incident},
 
     {"explore", BUTTON_IN_ROW, .address = "#7&step=explore"},
-    {"predict", .keys = "]"},
-    {"watch", .keys = "1\n"},
-    {"explain", .prepare = skip_to_why},
+    {"predict", BUTTON_IN_ROW, .keys = "]"},
+    {"watch", BUTTON_IN_ROW, .keys = "1\n"},
+    {"explain", BUTTON_IN_ROW, .prepare = skip_to_why},
     {"values", .prepare = open_values},
-    {"vary", .prepare = skip_to_fix},
+    {"vary", BUTTON_IN_ROW, .prepare = skip_to_fix},
     {"replay", .prepare = replay_first_fix},
-    {"work", .prepare = skip_to_work},
+    {"work", BUTTON_IN_ROW, .prepare = skip_to_work},
 
     {"sandbox", .address = "#", .keys = "s"},
     {"world", .address = "#one-redis"},
@@ -195,7 +195,7 @@ static const struct scene scenes[] = {
     {"meeting", BUTTON_IN_ROW, .keys = "\033p"},
     {"meeting", .keys = "\033"},
     {"live-watch", BUTTON_IN_ROW, .prepare = start_meeting},
-    {"group-guess", .keys = "]"},
+    {"group-guess", BUTTON_IN_ROW, .keys = "]"},
     {"live-watch", BUTTON_IN_ROW, .prepare = finish_meeting_run},
     {"what-if", BUTTON_IN_ROW, .keys = "w"},
     {"conclusion", BUTTON_IN_ROW, .keys = "\033]"},
@@ -204,7 +204,7 @@ static const struct scene scenes[] = {
     {"takeaway", BUTTON_IN_ROW, .prepare = go_on_to_takeaways},
     {"summary", BUTTON_IN_ROW, .prepare = go_on_to_summary},
     {"line", BUTTON_IN_ROW, .prepare = open_invitation},
-    {"guest-guess", .keys = "Kim\n"},
+    {"guest-guess", BUTTON_IN_ROW, .keys = "Kim\n"},
     {"line", BUTTON_IN_ROW, .keys = "1\n"},
 };
 
@@ -267,8 +267,13 @@ static void check_key_names(struct lab *lab)
         }
 }
 
+/* On a page that must be read first, the button appears at its end. */
 static void check_main_button(struct lab *lab)
 {
+    lab->model.scroll = lab->canvas.scroll_most;
+    view_render(&lab->model, &lab->canvas);
+    lab->model.scroll = 0;
+
     const struct rect area = button_row_get_area(&lab->canvas);
     const int row = area.row + area.rows / 2;
     if (!spot_is(canvas_spot_at(&lab->canvas, row, area.column), spot_key("Enter")) ||
