@@ -173,7 +173,7 @@ static bool menu_shows_won(const struct model *model)
 void menu_append_price(struct text *to, const struct model *model, struct money price)
 {
     if (menu_shows_won(model))
-        money_add_won_first(to, price, model->language);
+        money_add(to, price, model->language);
     else
         money_add_dollars(to, price.cents);
 }

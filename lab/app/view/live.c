@@ -85,24 +85,21 @@ static const char *cost_label(struct frame_context *frame, int columns)
     enum language language = frame->model->language;
     const struct prices *prices = prices_get();
     struct cost cost = cost_of_snapshot(prices, frame->looks[0]);
-    char money[48];
     if (!prices->count || cost.machine_count == cost.too_large_count)
         return "";
-    if (language == LANGUAGE_KO)
-        money_add_won(&TEXT(money), cost.monthly.won, language);
-    else
-        money_add_dollars(&TEXT(money), cost.monthly.cents);
-    const char *sum = frame_context_print(frame,
-                                          cost.too_large_count || frame->looks[0]->omitted_hosts
-                                              ? tr(language, "over %s/month", "월 %s 이상")
-                                              : tr(language, "%s/month", "월 %s"),
-                                          money);
+
+    const char *format = cost.too_large_count || frame->looks[0]->omitted_hosts
+                             ? tr(language, "over %s/month", "월 %s 이상")
+                             : tr(language, "%s/month", "월 %s");
+    char money[64] = "";
+    money_add_dollars(&TEXT(money), cost.monthly.cents);
+    const char *dollars = frame_context_print(frame, format, money);
     if (language != LANGUAGE_KO)
-        return UI_FIT(columns, frame_context_print(frame, "hosts: %s", sum), sum);
-    /* Lessons and answers use dollars in both languages. */
-    money_add_dollars(&TEXT_CLEARED(money), cost.monthly.cents);
-    return UI_FIT(columns, frame_context_print(frame, "호스트 비용 %s (%s)", sum, money),
-                  frame_context_print(frame, "%s (%s)", sum, money), sum);
+        return UI_FIT(columns, frame_context_print(frame, "hosts: %s", dollars), dollars);
+
+    money_add(&TEXT_CLEARED(money), cost.monthly, language);
+    const char *both = frame_context_print(frame, format, money);
+    return UI_FIT(columns, frame_context_print(frame, "호스트 비용 %s", both), both, dollars);
 }
 
 static const char *file_note(struct frame_context *frame)

@@ -63,23 +63,10 @@ void money_add_amount(struct text *text, uint64_t amount, bool is_won, enum lang
         money_add_dollars(text, amount);
 }
 
-void money_add_won_first(struct text *text, struct money money, enum language language)
-{
-    money_add_won(text, money.won, language);
-    text_add(text, " (");
-    money_add_dollars(text, money.cents);
-    text_add_char(text, ')');
-}
-
 void money_add(struct text *text, struct money money, enum language language)
 {
-    if (language == LANGUAGE_KO) {
-        money_add_won_first(text, money, language);
-        return;
-    }
-
     money_add_dollars(text, money.cents);
-    text_add(text, " (");
+    text_add(text, tr(language, " (", "("));
     money_add_won(text, money.won, language);
     text_add_char(text, ')');
 }

@@ -89,9 +89,7 @@ void money_add_won(struct text *text, uint64_t won, enum language language); /* 
 void money_add_dollars(struct text *text, uint64_t cents);                   /* $28, $3.50 */
 /* `amount` is in won if `is_won` is set, and otherwise in cents. */
 void money_add_amount(struct text *text, uint64_t amount, bool is_won, enum language language);
-/* Appends "40,000 won ($28)". */
-void money_add_won_first(struct text *text, struct money money, enum language language);
-/* Appends both currencies, as in "$28 (40,000 won)". In Korean, won comes first. */
+/* Appends both currencies, as in "$28 (40,000 won)". */
 void money_add(struct text *text, struct money money, enum language language);
 /* Appends a size such as "2 cores, 4GiB". */
 void price_add_size(struct text *text, uint64_t cores, uint64_t ram_bytes, enum language language);

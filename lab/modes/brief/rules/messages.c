@@ -38,13 +38,10 @@ void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount
 
 void brief_price_add(struct text *to, bool is_in_won, struct money price, enum language language)
 {
-    money_add_dollars(to, price.cents);
-    if (!is_in_won)
-        return;
-
-    text_add(to, tr(language, " (", "("));
-    money_add_won(to, price.won, language);
-    text_add_char(to, ')');
+    if (is_in_won)
+        money_add(to, price, language);
+    else
+        money_add_dollars(to, price.cents);
 }
 
 uint32_t brief_goal_choose_requirement(const struct brief *brief,

@@ -53,7 +53,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     type(lab, "h");
     assert_shows(lab, "Which component could");
     type(lab, "a1");
-    assert_shows(lab, "adds 20,000 won ($14) a month");
+    assert_shows(lab, "adds $14 (20,000 won) a month");
     enter(lab);
     enter(lab);
     add(lab, "Redis", "New host");
@@ -240,7 +240,7 @@ static void a_long_plan_is_shown_in_full(void **state)
     press(lab, KEY_CODE_ENTER);
     type(lab, "a1");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "adds 20,000 won ($14) a month");
+    assert_shows(lab, "adds $14 (20,000 won) a month");
     type(lab, "e");
     assert_shows(lab, "sessions=memory acceptCount=1000");
     assert_shows(lab, "add balancer lb");
