@@ -37,7 +37,7 @@ const char *shape_get_component_state(const struct frame_context *frame,
                                       const struct part *component)
 {
     return component->destroyed && !look_is_booting(frame->looks[0], component)
-               ? SAY("DESTROYED", "파괴됨")
+               ? SAY("DEAD", "장애")
                : frame_context_state(frame, 0, component);
 }
 

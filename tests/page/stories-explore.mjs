@@ -85,7 +85,7 @@ export default {
 
   async 'explore: a finger chooses a value, causes a fault and undoes it in the menu'({open, profile}) {
     const tab = await open('#explore=persistence', await profile(PHONE));
-    await tapWords(tab, 'RDB + AOF');
+    await tapWords(tab, 'AOF + RDB');
     await tab.isAt('#explore=persistence,persistence=both');
     await tapWords(tab, 'Power cut');
     await tab.waitForState(({address}) => address.includes(',p@'));

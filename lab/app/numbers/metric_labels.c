@@ -61,7 +61,7 @@ static const struct {
     {"stranded", {{"stranded users", "고립된 사용자"}}},
     {"offline", {{"offline users", "오프라인 사용자"}}},
     {"offline_max", {{"longest time offline", "최장 오프라인 시간"}}},
-    {"missed", {{"missed deliveries", "전달 실패"}}},
+    {"missed", {{"missed deliveries", "전달 누락"}}},
     {"odown", {{"agrees master is down", "마스터 다운 합의"}}},
     {"ok", {{"successful runs", "성공한 실행"}}},
     {"oom_kills", {{"OOM kills", "OOM 강제 종료"}}},

@@ -84,7 +84,7 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     const struct status_bar bar = status_bar_of(frame);
     if (status_style(&bar, status, STATUS_THROUGHPUT) != STYLE_STRONG)
         return status->lost_unit == STATUS_DELIVERIES
-                   ? TR("Some messages are late or missing.",
+                   ? TR("Some messages are late or undelivered.",
                         "일부 메시지가 늦거나 전달되지 않고 있습니다.")
                    : TR("Some requests are waiting for a response.",
                         "일부 요청이 응답을 기다리고 있습니다.");

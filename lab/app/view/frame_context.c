@@ -201,7 +201,7 @@ const char *frame_context_state(const struct frame_context *frame, unsigned side
         return NULL;
     if (host && !host->up)
         return look_is_booting(frame->looks[side], host) ? tr(language, "BOOTING", "부팅 중")
-                                                         : tr(language, "NO POWER", "전원 없음");
+                                                         : tr(language, "NO POWER", "전원 꺼짐");
     if (!component->up)
         return tr(language, "DOWN", "다운");
     if (component->paused)

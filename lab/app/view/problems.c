@@ -264,8 +264,8 @@ static void survey_processes(struct problem_survey *survey, enum process_importa
 {
     /* Each has a singular, a plural, and a Korean form whose particle suits any name. */
     static const char *const predicates[PROBLEM_NONE][3] = {
-        [PROBLEM_DESTROYED] = {"'s host is destroyed", " are destroyed",
-                               "의 호스트가 파괴됐습니다"},
+        [PROBLEM_DESTROYED] = {"'s host is dead", " are on dead hosts",
+                               "의 호스트에 장애가 났습니다"},
         [PROBLEM_NO_POWER] = {" has no power", " have no power", "의 전원이 꺼져 있습니다"},
         [PROBLEM_OOM_KILLED] = {" ran out of RAM and was killed", " ran out of RAM and were killed",
                                 " 프로세스가 RAM 부족으로 강제 종료됐습니다"},

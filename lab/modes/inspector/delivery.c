@@ -69,7 +69,7 @@ static const char *member_text(struct frame_context *frame, const struct deliver
     const struct room_reader *recipient = &delivery->recipients[member];
     enum room_state state = room_state(delivery->message, recipient);
     const char *text =
-        state == ROOM_NEVER ? SAY(UI_BAD("× missed"), UI_BAD("× 미수신"))
+        state == ROOM_NEVER ? SAY(UI_BAD("× missed"), UI_BAD("× 누락"))
         : recipient->duplicates
             ? PRINT(UI_WARN("■ %u times"), UI_WARN("■ %u번 표시"), recipient->duplicates + 1)
         : recipient->source != HISTORY_LIVE

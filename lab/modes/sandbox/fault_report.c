@@ -18,7 +18,7 @@ static const char *name_fault_period(struct frame_context *frame, const struct f
                    {TRACE_PAUSED, {{"Since the freeze", "프리즈 이후"}}},
                    {TRACE_CUT, {{"Since the partition", "네트워크 단절 이후"}}},
                    {TRACE_OOM_KILL, {{"Since the OOM kill", "OOM 강제 종료 이후"}}},
-                   {TRACE_DESTROYED, {{"Since the host failure", "호스트 파괴 이후"}}}};
+                   {TRACE_DESTROYED, {{"Since the host failure", "호스트 장애 이후"}}}};
     enum language language = frame->model->language;
     if (result->fault_count == 0)
         return tr(language, "Since your fix", "대응책 적용 이후");

@@ -24,7 +24,7 @@ static const struct {
     [HISTORY_DUPLICATE] = {"■", STYLE_WARN, "duplicate", "duplicated", "%s duplicated",
                            "중복 %s건"},
     [HISTORY_PENDING] = {"▒", .style = STYLE_WARN},
-    [HISTORY_MISSING] = {"×", STYLE_BAD, "gap", "missed", "%s missing", "누락 %s건"},
+    [HISTORY_MISSING] = {"×", STYLE_BAD, "gap", "missed", "%s missed", "누락 %s건"},
     [NO_MARK] = {"·", .style = STYLE_LINE},
 };
 

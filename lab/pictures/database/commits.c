@@ -137,7 +137,7 @@ static struct ui_node memory_node(struct frame_context *frame, unsigned side,
     if (path->pair.promoted)
         node.wire.state = WIRE_UNUSED;
     if (database->destroyed)
-        node.box.state = chain_tr(frame, "DESTROYED", "파괴됨");
+        node.box.state = chain_tr(frame, "DEAD", "장애");
     if (!node.box.state && look_number(snapshot, database, "recovering")) {
         node.box.state = chain_tr(frame, "RECOVERING", "복구 중");
         node.box.border = STYLE_WARN;
@@ -395,7 +395,7 @@ static struct ui_node primary_node(struct frame_context *frame, unsigned side,
     if (pair->promoted)
         node.wire.state = WIRE_UNUSED;
     if (pair->destroyed) {
-        node.box.state = chain_tr(frame, "DESTROYED", "파괴됨");
+        node.box.state = chain_tr(frame, "DEAD", "장애");
         node.box.lines[0] =
             frame_context_amount(frame, STYLE_BAD, only_here, "%s lost", "%s건 유실");
         node.box.dots =

@@ -268,7 +268,7 @@ static const char *get_persistence_file_name(const struct frame_context *frame,
     if (!view->has_aof)
         return "dump.rdb";
     return has_saved_snapshot(frame, view)
-               ? UI_FIT(columns - 5, "dump.rdb + AOF", "RDB + AOF", "RDB+AOF")
+               ? UI_FIT(columns - 5, "AOF + dump.rdb", "AOF + RDB", "AOF+RDB")
                : UI_FIT(columns - 5, "appendonly.aof", "AOF");
 }
 

@@ -5,7 +5,7 @@
     question: "What is a SPOF, and how do we remove it?"
     conclusion: "A single point of failure (SPOF) is anything whose failure alone stops the service, and removing it takes a spare on another host with automatic failover."
     fix: "Run two servers behind health checks, and add keepalived for the balancer, Sentinel for Redis and a managed failover for MySQL."
-    words: "single point of failure, redundancy, high availability, one failure stops everything, eliminate SPOFs, spare, what is failover, fault tolerance, one part fails and takes everything down, remove a SPOF, find and remove SPOFs, what is a single point of failure, what is high availability"
+    words: "single point of failure, redundancy, high availability, one failure stops everything, eliminate SPOFs, spare, what is failover, fault tolerance, one part fails and takes everything down, remove a SPOF, find and remove SPOFs, find the SPOF, what is a single point of failure, what is high availability"
   ko:
     question: "SPOF란 무엇이고, 어떻게 없애나요?"
     conclusion: "단일 장애 지점(SPOF)은 하나만 고장 나도 서비스 전체가 멈추는 구성 요소이며, 다른 호스트의 예비 인스턴스와 자동 페일오버로 없앱니다."

@@ -166,8 +166,7 @@ static int list_tradeoffs_buttons(const struct model *model, struct ui_button bu
     if (tradeoffs_has_fields(model))
         buttons[count++] =
             (struct ui_button){"e", .label = tr(language, "Use my numbers", "내 수치 입력")};
-    buttons[count++] =
-        (struct ui_button){"i", .label = tr(language, "Settings and notes", "설정과 참고 사항")};
+    buttons[count++] = (struct ui_button){"i", .label = tr(language, "Checklist", "체크리스트")};
     if (explore->tradeoffs.next.short_label && explore->tradeoffs.has_cursor)
         buttons[count++] =
             (struct ui_button){"n", .label = explore->tradeoffs.next.short_label->in[language]};

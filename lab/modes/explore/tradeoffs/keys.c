@@ -376,7 +376,7 @@ unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows
         rows[count++] = (struct action){"n", .words = {step->in[0], step->in[1]}};
     if (tradeoffs_has_fields(model))
         rows[count++] = (struct action){"e", .words = {"Use my numbers", "내 수치 입력"}};
-    rows[count++] = (struct action){"i", .words = {"Settings and notes", "설정과 참고 사항"}};
+    rows[count++] = (struct action){"i", .words = {"Checklist", "체크리스트"}};
     if (tradeoffs_has_next_question(model))
         rows[count++] = (struct action){"]", .words = {"Another answer", "다른 답변"}};
     rows[count++] = (struct action){"Y", .words = {"Copy as Markdown", "Markdown으로 복사"}};
@@ -414,7 +414,7 @@ const struct action tradeoffs_keys[] = {
      {"next step", "다음 단계"},
      .call = open_step_after_answer,
      .here = answer_leads_to_path},
-    {"i", IN_HELP, {"settings and notes", "설정과 참고 사항"}, .call = tradeoffs_toggle_notes},
+    {"i", IN_HELP, {"checklist", "체크리스트"}, .call = tradeoffs_toggle_notes},
     {"]",
      ON_LINE,
      {"another answer", "다른 답변"},

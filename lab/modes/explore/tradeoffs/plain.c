@@ -15,7 +15,7 @@ void tradeoffs_print_plain_choices(const struct model *model)
         printf("  %s=%s  %s\n", fields->items[i].name, value,
                PRINTABLE(fields->items[i].labels[model->language]));
     }
-    printf("  i  %s\n", tr(model->language, "Settings and notes", "설정과 참고 사항"));
+    printf("  i  %s\n", tr(model->language, "Checklist", "체크리스트"));
     if (tradeoffs_has_next_question(model))
         printf("  ]  %s\n", tr(model->language, "Another answer", "다른 답변"));
     const struct path_link *next = &explore_get_state(model)->tradeoffs.next;

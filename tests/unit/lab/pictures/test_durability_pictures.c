@@ -65,7 +65,7 @@ static void a_destroyed_host_loses_what_only_its_disk_had(void **unused)
     open_run("commits", shop, "at 2.9s destroy db-1");
     run_until(3500);
     draw_picture_at_all_sizes();
-    expect_text("DESTROYED");
+    expect_text("DEAD");
     expect_number("%s lost", read_metric("orders.acked"));
     assert_text_count(0, "safe");
 

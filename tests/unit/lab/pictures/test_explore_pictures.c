@@ -45,7 +45,7 @@ static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
         {POWER_CUT, "empty"},
         {"set cache save=\"15 1\"" POWER_CUT, " dump.rdb "},
         {"set cache appendonly=yes" POWER_CUT, "appendonly.aof"},
-        {"set cache save=\"15 1\" appendonly=yes" POWER_CUT, "dump.rdb + AOF"}};
+        {"set cache save=\"15 1\" appendonly=yes" POWER_CUT, "AOF + dump.rdb"}};
     (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("disk", persistence, cases[i][0]);
@@ -145,7 +145,7 @@ static void a_destroyed_redis_loses_every_order(void **unused)
     open_run("sentinels", replication, DESTROY);
     run_until(14000);
     draw_picture_at_all_sizes();
-    expect_text("DESTROYED");
+    expect_text("DEAD");
     expect_text("lost");
     expect_text("failing");
     assert_text_count(0, "Sentinel");

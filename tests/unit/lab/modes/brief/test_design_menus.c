@@ -129,7 +129,7 @@ static void build_sessions(struct lab *lab, int design_number)
 {
     add(lab, "Another web", "New host");
     add(lab, "Redis for sessions", design_number == 1 ? "New host" : "web-1");
-    change(lab, "hub", "Persistence", "RDB and AOF");
+    change(lab, "hub", "Persistence", "AOF + RDB");
     if (design_number == 2)
         change(lab, "lb", "Move", "web-1");
 }
@@ -137,7 +137,7 @@ static void build_sessions(struct lab *lab, int design_number)
 static void build_orders(struct lab *lab, int design_number)
 {
     if (design_number == 1) {
-        change(lab, "db", "Persistence", "RDB and AOF");
+        change(lab, "db", "Persistence", "AOF + RDB");
         change(lab, "db", "appendfsync", "always");
         add(lab, "Redis Sentinel", "New host");
         change(lab, "s1", "Move", "db-1");

@@ -288,7 +288,7 @@ static void the_list_starts_with_the_experiments(void **state)
     assert_command_prints("outage list --lang en | head -1",
                           "explore   persistence                  Redis persistence\n");
     assert_command_prints("outage list --lang ko | grep spof",
-                          "실험      spof.explore                 단일 장애 지점(SPOF)\n");
+                          "실험      spof.explore                 계층별 이중화\n");
     assert_command_prints("outage list --lang ko | cut -d' ' -f1 | uniq", "실험\n강의\n");
     assert_command_prints("outage explore --lang en",
                           "\nnon-repeatable-read  Non-repeatable read\n");

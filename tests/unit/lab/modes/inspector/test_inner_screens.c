@@ -211,7 +211,7 @@ static const struct example {
      "db",
      INSPECT_PACKETS,
      {"In db: ", "db 처리 시간"}},
-    {WORLD("buses"), "run 5s", "users", INSPECT_DELIVERY, {"× missed", "× 미수신"}},
+    {WORLD("buses"), "run 5s", "users", INSPECT_DELIVERY, {"× missed", "× 누락"}},
     {WORLD("keep-alive"), "run 30s", "web", INSPECT_PACKETS, {"SYN+ACK", "SYN+ACK"}},
     {OUTAGE_SOURCE_DIR "/worlds/shop.lab",
      "run 1s",

@@ -161,7 +161,7 @@ static void the_replica_falls_behind(void **state)
     }
     assert_shows(lab, "PROMOTED");
     to_its_end(lab);
-    assert_shows(lab, "DESTROYED");
+    assert_shows(lab, "DEAD");
     assert_counts(lab, " ", metric(lab, "orders.acked_lost"), " lost");
     close_lab(lab);
 }

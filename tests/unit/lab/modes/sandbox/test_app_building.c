@@ -126,7 +126,7 @@ static void a_restart_keeps_components_and_settings_but_no_fault(void **state)
     (void)state;
     struct lab *lab = open_shop();
     menu_run(lab, "e", "Persistence");
-    assert_shows(lab, "RDB and AOF");
+    assert_shows(lab, "AOF + RDB");
     press(lab, KEY_CODE_ENTER);
     type(lab, "pR");
     assert_int_equal(now_ns(lab), 0);

@@ -48,7 +48,7 @@ static void persistence_is_one_choice(void **state)
 {
     (void)state;
     struct lab *lab = open_system(REDIS);
-    choose_persistence(lab, "RDB and AOF");
+    choose_persistence(lab, "AOF + RDB");
     assert_true(has_setting_value(lab, "cache", "save", "1 1") &&
                 has_setting_value(lab, "cache", "appendonly", "yes"));
     choose_persistence(lab, "AOF");

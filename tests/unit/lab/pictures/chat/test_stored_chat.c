@@ -94,7 +94,7 @@ static void explore_ends_on_the_recovered_messages(void **state)
     page_wait(lab, SECOND_NS);
     type(lab, "b");
     wait_for_result(lab);
-    assert_shows(lab, "5 missing");
+    assert_shows(lab, "5 missed");
     press(lab, KEY_CODE_DOWN);
     wait_for_result(lab);
     assert_shows(lab, "5 recovered");

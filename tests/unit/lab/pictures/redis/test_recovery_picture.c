@@ -35,7 +35,7 @@ static void a_disk_with_only_a_snapshot_is_not_called_empty(void **unused)
     run_until(2000);
     draw_picture_at_all_sizes();
     expect_text("AOF is empty");
-    expect_text("dump.rdb + AOF");
+    expect_text("AOF + dump.rdb");
 }
 
 int main(void)

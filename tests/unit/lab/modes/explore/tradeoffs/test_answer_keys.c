@@ -196,7 +196,7 @@ static void an_answer_leads_along_the_path_until_a_figure_is_selected(void **sta
     assert_shows(tiny.lab, "What does a crash lose?");
     assert_hides(tiny.lab, " n  ");
     tiny_send_keys("Up");
-    assert_shows(tiny.lab, "Settings and notes    n  ");
+    assert_shows(tiny.lab, "Checklist    n  ");
     assert_string_equal(tiny_list_menu_keys(), "ni]Yy[");
     tradeoffs_open_as_next_step(tiny.model);
     assert_false(get_view()->has_cursor);

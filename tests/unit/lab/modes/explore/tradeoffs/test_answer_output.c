@@ -254,7 +254,7 @@ static void a_built_in_cell_has_an_address(void **state)
     assert_text_has(format_json(false),
                     "address: #explore=shop,question=rate,rate=20,log=on,c@1s&compare=log}");
     assert_string_equal(format_choices(), "  rate=20/s  Orders\n"
-                                          "  i  Settings and notes\n"
+                                          "  i  Checklist\n"
                                           "  ]  Another answer\n"
                                           "  [  Back to Try it\n"
                                           "Enter: Answer: Which option to choose\n");
@@ -296,7 +296,7 @@ static void plain_takes_several_numbers_on_a_line_or_none_of_them(void **state)
     assert_string_equal(format_choices(), "  online=3,000  Users online\n"
                                           "  ram=8 GiB  RAM\n"
                                           "  every=20 s  Interval\n"
-                                          "  i  Settings and notes\n"
+                                          "  i  Checklist\n"
                                           "Enter: Back to Try it\n");
 }
 
