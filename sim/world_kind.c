@@ -153,7 +153,7 @@ static const struct metric metrics[] = {
      "Exact downtime: the time during which all requests or deliveries failed or stalled, or no "
      "long-lived connection worked",
      "정확한 다운타임. 모든 요청이나 메시지 전달이 실패하거나 멈춰 있던 시간, 또는 동작하는 지속 "
-     "연결이 하나도 없던 "
+     "커넥션이 하나도 없던 "
      "시간입니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},
     {"cost", UNIT_DOLLARS, METRIC_GAUGE, 0, read_cost,

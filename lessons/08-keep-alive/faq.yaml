@@ -6,8 +6,8 @@
     fix: "Size the client's `maxConnections` for your concurrent calls, or use HTTP/2."
     words: "simultaneous calls, several connections despite keep-alive, threads share a client, one request at a time, HTTP pool size, parallel calls, same socket, busy connection"
   ko:
-    question: "동시에 보내는 요청도 keep-alive 연결 하나를 같이 쓰나요?"
-    conclusion: "HTTP/1.1 연결은 한 번에 요청 하나만 처리하므로 유휴 연결만 재사용되고, 동시 요청에는 각각 연결이 필요합니다."
+    question: "동시에 보내는 요청도 keep-alive 커넥션 하나를 같이 쓰나요?"
+    conclusion: "HTTP/1.1 커넥션은 한 번에 요청 하나만 처리하므로 유휴 커넥션만 재사용되고, 동시 요청에는 각각 커넥션이 필요합니다."
     fix: "클라이언트의 `maxConnections`를 동시 호출 수에 맞추거나 HTTP/2를 쓰세요."
     words: "동시 호출, keep-alive인데 연결 여러 개, 여러 스레드, 한 번에 하나, HTTP 풀 크기, 병렬 호출, 같은 소켓, 사용 중인 연결"
 
@@ -20,7 +20,7 @@
     words: "connection not reused, infrequent calls, keepalive_timeout, server closes idle connections, periodic job, handshake every time, stays open forever, pool does not help, occasional calls open a new connection"
   ko:
     question: "keep-alive를 켰는데 왜 호출할 때마다 새로 연결하나요?"
-    conclusion: "서버는 메모리를 아끼려고 유휴 연결을 닫으므로, 다음 요청이 유휴 타임아웃 전에 와야만 풀의 연결을 재사용할 수 있습니다."
+    conclusion: "서버는 메모리를 아끼려고 유휴 커넥션을 닫으므로, 다음 요청이 유휴 타임아웃 전에 와야만 풀의 커넥션을 재사용할 수 있습니다."
     fix: "서버의 `keepalive_timeout`을 호출 간격보다 늘리거나, 호출마다 핸드셰이크 한 번을 감수하세요."
     words: "재사용이 안 됨, 드문 호출, keepalive_timeout, 서버가 유휴 연결 종료, 주기적인 배치, 매번 핸드셰이크, 언제까지 유지, 호출 간격, 가끔 호출하면 매번 새로"
 
@@ -33,8 +33,8 @@
     words: "TCP keepalive, SO_KEEPALIVE, keepalive probe, TCP vs HTTP keep-alive, dead peer, tcp_keepalive_time, same thing, socket option, SO_KEEPALIVE and the HTTP header"
   ko:
     question: "TCP keepalive와 HTTP keep-alive는 어떻게 다른가요?"
-    conclusion: "HTTP keep-alive는 연결 재사용이고 TCP keepalive는 상대가 죽었는지 확인하는 커널의 프로브이므로, TCP keepalive를 켜도 서버는 유휴 HTTP 연결을 닫습니다."
-    fix: "죽은 상대는 `SO_KEEPALIVE`로 감지하고, 닫히는 연결의 재사용은 서버 타임아웃보다 짧은 `maxIdleTime`으로 막으세요."
+    conclusion: "HTTP keep-alive는 커넥션 재사용이고 TCP keepalive는 상대가 죽었는지 확인하는 커널의 프로브이므로, TCP keepalive를 켜도 서버는 유휴 HTTP 커넥션을 닫습니다."
+    fix: "죽은 상대는 `SO_KEEPALIVE`로 감지하고, 닫히는 커넥션의 재사용은 서버 타임아웃보다 짧은 `maxIdleTime`으로 막으세요."
     words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션"
 
 - id: max-lifetime

@@ -6,8 +6,8 @@
     fix: "Size a chat by `server.tomcat.max-connections`, memory and STOMP's handler threads, instead of `server.tomcat.threads.max`."
     words: "I/O multiplexing, NIO, poller, maxThreads vs maxConnections, only 200 users, threads.max, more sockets than threads, C10K, IO multiplexing, Spring handles many concurrent requests, what is a thread pool"
   ko:
-    question: "Tomcat은 스레드 200개로 어떻게 연결 수천 개를 처리하나요?"
-    conclusion: "Tomcat은 폴러 스레드 하나로 모든 소켓을 감시하다가 메시지가 올 때만 워커를 쓰므로(I/O 멀티플렉싱), 스레드 수가 연결 수를 제한하지 않습니다."
+    question: "Tomcat은 스레드 200개로 어떻게 커넥션 수천 개를 처리하나요?"
+    conclusion: "Tomcat은 폴러 스레드 하나로 모든 소켓을 감시하다가 메시지가 올 때만 워커를 쓰므로(I/O 멀티플렉싱), 스레드 수가 커넥션 수를 제한하지 않습니다."
     fix: "채팅 용량은 `server.tomcat.threads.max`가 아니라 `server.tomcat.max-connections`, 메모리, STOMP 핸들러 스레드로 산정하세요."
     words: "I/O 멀티플렉싱, NIO, 폴러, maxThreads와 maxConnections 차이, 200명만 접속, threads.max, 스레드보다 많은 연결, C10K, IO 멀티플렉싱, 스프링의 동시 요청 처리, 다중 요청, 스레드 풀이란"
 
@@ -20,7 +20,7 @@
     words: "accept backlog, acceptCount, accept queue overflow, connect hangs, refused or timeout, dropped SYN, no server error, over the connection limit, thread pool is full"
   ko:
     question: "Tomcat의 max-connections와 accept-count를 넘으면 어떻게 되나요?"
-    conclusion: "Tomcat이 `max-connections`에 도달해 연결 수락을 멈추면 커널은 `accept-count`만큼 더 대기시킨 뒤 SYN을 응답 없이 버리므로, 새 사용자는 거절되는 대신 타임아웃을 겪습니다."
+    conclusion: "Tomcat이 `max-connections`에 도달해 커넥션 수락을 멈추면 커널은 `accept-count`만큼 더 대기시킨 뒤 SYN을 응답 없이 버리므로, 새 사용자는 거절되는 대신 타임아웃을 겪습니다."
     fix: "`server.tomcat.accept-count`를 늘려도 대기자만 늘어나므로 `server.tomcat.max-connections`의 3분의 1은 여유로 남기세요."
     words: "백로그, acceptCount, accept 큐, 접속이 멈춤, 거절인지 타임아웃인지, SYN 드롭, 서버 에러 없음, 최대 연결 초과, 스레드 풀이 가득 차면, 모든 스레드가 사용 중일 때의 요청"
 
@@ -46,8 +46,8 @@
     fix: "Check `Max open files` in `/proc/PID/limits`, and keep it well above `server.tomcat.max-connections`."
     words: "65535, 65535 ports, 65k limit, WebSocket port limit, too many open files, file descriptors, ulimit, nofile, WebSockets and open files"
   ko:
-    question: "포트 수나 파일 디스크립터가 서버의 연결 수를 제한하나요?"
-    conclusion: "모든 클라이언트가 서버의 포트 하나를 함께 쓰므로 65,535개는 한계가 아니지만, 연결마다 필요한 파일 디스크립터가 바닥나면 `Too many open files`가 발생합니다."
+    question: "포트 수나 파일 디스크립터가 서버의 커넥션 수를 제한하나요?"
+    conclusion: "모든 클라이언트가 서버의 포트 하나를 함께 쓰므로 65,535개는 한계가 아니지만, 커넥션마다 필요한 파일 디스크립터가 바닥나면 `Too many open files`가 발생합니다."
     fix: "`/proc/PID/limits`에서 `Max open files`를 확인하고, `server.tomcat.max-connections`보다 넉넉하게 두세요."
     words: "65535, 포트 65535개, 웹소켓 포트 한계, 파일 디스크립터, 열린 파일 수, ulimit, nofile"
 

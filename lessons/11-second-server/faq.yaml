@@ -7,8 +7,8 @@
     fix: "Run at least three servers with `balance leastconn` (nginx: `least_conn`), because with two, no other server can be chosen during a restart."
     words: "connection imbalance, uneven load, new server gets no users, round robin vs least connections, leastconn, long-lived connections, rebalance sockets, rolling restart, one node has all the sockets, new server gets no connections"
   ko:
-    question: "배포 후에 웹소켓 연결은 왜 한 서버로 몰리나요?"
-    conclusion: "로드 밸런서는 새 연결만 배정하고 기존 연결은 옮기지 않으므로, 마지막에 재시작한 서버는 새 웹소켓 연결이 올 때까지 빈 채로 남습니다."
+    question: "배포 후에 웹소켓 커넥션은 왜 한 서버로 몰리나요?"
+    conclusion: "로드 밸런서는 새 커넥션만 배정하고 기존 커넥션은 옮기지 않으므로, 마지막에 재시작한 서버는 새 웹소켓 커넥션이 올 때까지 빈 채로 남습니다."
     fix: "2대로는 재시작 중에 고를 서버가 하나뿐이므로, 3대 이상에 `balance leastconn`(nginx는 `least_conn`)을 쓰세요."
     words: "연결 불균형, 쏠림, 새 서버에 접속자 없음, 라운드 로빈과 최소 연결, leastconn, 오래 유지되는 연결, 연결 재분배, 롤링 배포, 새 서버는 한가"
 
@@ -60,6 +60,6 @@
     words: "subscribe to all rooms, Pub/Sub scaling limit, slow subscriber, omem, every server receives everything"
   ko:
     question: "채팅 서버를 늘리면 서버당 Pub/Sub 수신량도 줄어드나요?"
-    conclusion: "서버마다 모든 방을 구독하면 Redis가 모든 메시지를 각 서버에 보내므로, 서버를 늘려도 연결만 나뉘고 수신량은 그대로입니다."
+    conclusion: "서버마다 모든 방을 구독하면 Redis가 모든 메시지를 각 서버에 보내므로, 서버를 늘려도 커넥션만 나뉘고 수신량은 그대로입니다."
     fix: "서버 용량은 전체 메시지 양으로 산정하고, 느린 구독자는 `CLIENT LIST TYPE pubsub`의 `omem`으로 찾으세요."
     words: "모든 방 구독, Pub/Sub 확장 한계, 느린 구독자, omem, 모든 서버가 전부 수신"

@@ -21,7 +21,7 @@ const struct parameter balancer_parameters[] = {
          "uses a hash ring, so adding or removing a backend remaps only that backend's share of "
          "the clients. The ring follows HAProxy (16 points per unit of weight), or nginx (160 "
          "points) if max_fails or proxy_next_upstream is set",
-         "부하 분산 알고리즘: 라운드 로빈, 최소 연결, 출발지 IP 해시, 스티키 쿠키. hash는 nginx "
+         "부하 분산 알고리즘: 라운드 로빈, 최소 커넥션, 출발지 IP 해시, 스티키 쿠키. hash는 nginx "
          "방식의 IP 해시로, 장애가 난 백엔드의 클라이언트만 옮깁니다. consistent는 안정 해시(해시 "
          "링)로, 백엔드를 추가하거나 제거해도 그 백엔드 몫의 클라이언트만 옮깁니다. HAProxy의 "
          "링(가중치 1당 16개 지점)을 쓰고, max_fails나 proxy_next_upstream을 설정하면 nginx의 "

@@ -99,7 +99,7 @@ const struct parameter client_parameters[] = {
         {"close", UNIT_CHOICE, 0, 0, "client", "client|server", true,
          "Which side closes the connection first with keepalive=no. If set to server, the request "
          "includes Connection: close",
-         "keepalive=no에서 연결을 먼저 닫는 쪽. server이면 요청에 Connection: close 헤더를 "
+         "keepalive=no에서 커넥션을 먼저 닫는 쪽. server이면 요청에 Connection: close 헤더를 "
          "넣습니다"},
     [CLIENT_HTTP] =
         {"http", UNIT_CHOICE, 0, 0, "1.1", HTTP_VERSION_WORDS, true,
@@ -135,7 +135,7 @@ const struct parameter client_parameters[] = {
     [CLIENT_TCP_USER_TIMEOUT] = {"tcp_user_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
                                  "How long data may remain unacknowledged before the connection "
                                  "is dropped. If set to 0s, tcp_retries2 applies",
-                                 "보낸 데이터의 ACK를 기다리는 최대 시간. 초과하면 연결을 "
+                                 "보낸 데이터의 ACK를 기다리는 최대 시간. 초과하면 커넥션을 "
                                  "끊습니다. 0s이면 tcp_retries2가 적용됩니다"},
     [CLIENT_VIA] = {"via", UNIT_TEXT, 0, 0, "", NULL, true,
                     "Sentinels to query for the master's address before each connection, or Redis "
@@ -150,7 +150,7 @@ const struct parameter client_parameters[] = {
     [CLIENT_CONNECT_RATE] =
         {"connect_rate", UNIT_RATE, 0, 1000000 * RATE_ONE, "1000/s", "max=max", true,
          "Rate of new connections with op=ws or location. max opens them all at once",
-         "op=ws, location의 초당 연결 수. max이면 한꺼번에 연결합니다"},
+         "op=ws, location의 초당 커넥션 수. max이면 한꺼번에 연결합니다"},
     [CLIENT_SEND] =
         {"send", UNIT_RATE, 0, 1000000 * RATE_ONE, "0.1/s", NULL, true,
          "Messages that each op=ws connection sends per second. The first is sent at a random "
@@ -287,8 +287,8 @@ const struct parameter client_parameters[] = {
          "Heartbeat interval of new connections; stompjs uses 10s. A user closes a connection that "
          "has been silent for two intervals. With STOMP, the server's heartbeat applies if it is "
          "longer (op=ws)",
-         "새 연결의 하트비트 간격. stompjs는 10s입니다. 간격의 2배 동안 아무것도 받지 못하면 "
-         "연결을 닫습니다. STOMP에서는 서버의 heartbeat가 더 길면 그 값을 씁니다(op=ws)"},
+         "새 커넥션의 하트비트 간격. stompjs는 10s입니다. 간격의 2배 동안 아무것도 받지 못하면 "
+         "커넥션을 닫습니다. STOMP에서는 서버의 heartbeat가 더 길면 그 값을 씁니다(op=ws)"},
     [CLIENT_CLOSE_WAIT] =
         {"close_wait", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
          "After lost heartbeats, how long a user waits for the closing handshake before it "

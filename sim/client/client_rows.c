@@ -407,7 +407,7 @@ const struct metric client_metrics[] = {
      "가장 오래된 미응답 요청의 대기 시간(op=ws는 연결 시도)", .sense = SENSE_BACKLOG},
     {"free_ports", UNIT_COUNT, METRIC_GAUGE, 0, read_free_ports,
      "Free ephemeral ports on the host for the most-used destination",
-     "연결이 가장 많은 목적지를 기준으로 호스트에 남은 임시 포트 수", .sense = SENSE_BENEFIT},
+     "커넥션이 가장 많은 목적지를 기준으로 호스트에 남은 임시 포트 수", .sense = SENSE_BENEFIT},
     {"latency_mean", UNIT_DURATION, OF_HISTOGRAM(latency), read_mean,
      "Mean latency to the last byte of the response", "응답의 마지막 바이트까지 걸린 평균 시간",
      .sense = SENSE_NEUTRAL, .flags = METRIC_LATENCY},
@@ -534,7 +534,7 @@ const struct metric client_metrics[] = {
      "최대 동시 접속자 수(op=ws, op=location)", .sense = SENSE_NEUTRAL, .flags = METRIC_UNSCRAPED},
     {"disconnects", UNIT_COUNT, METRIC_COUNTER, 0, read_disconnects,
      "Times that a user lost an open connection (op=ws, op=location)",
-     "사용자의 열린 연결이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM,
+     "사용자의 열린 커넥션이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM,
      .flags = METRIC_UNSCRAPED},
     {"stranded", UNIT_COUNT, METRIC_GAUGE, 0, read_stranded,
      "Users whose WebSocket looks open, but leads to a dead host, a frozen process or a cut "

@@ -8,10 +8,10 @@ static const char *const delivery_cause_labels[MISSED_CAUSES][2] = {
                      "전송 시점에 수신자가 연결되어 있지 않음"},
     [MISSED_DROPPED] = {"dropped because the send buffer was full", "송신 버퍼가 가득 차 폐기"},
     [MISSED_CLOSED] = {"the recipient was disconnected as a slow consumer",
-                       "수신자가 느려 서버가 연결을 종료"},
+                       "수신자가 느려 서버가 커넥션을 종료"},
     [MISSED_FAILED] = {"a downstream call failed", "서버의 다운스트림 호출 실패"},
     [MISSED_SERVER] = {"the server process died", "서버 프로세스 종료"},
-    [MISSED_LOST] = {"the connection closed during delivery", "전송 중 연결 종료"},
+    [MISSED_LOST] = {"the connection closed during delivery", "전송 중 커넥션 종료"},
     [MISSED_ELSEWHERE] = {"the message never reached the recipient's server",
                           "수신자의 서버에 전달되지 않음"},
     [MISSED_BUS] = {"publishing to the message bus failed", "메시지 버스에 발행 실패"},
@@ -56,7 +56,7 @@ static void deliveries_append_client(const struct world *world, struct text *tex
                        tr(language, "failed on the first attempt", "첫 전송에서 실패"));
     deliveries_append_detail(text, sums.undeliverable,
                              tr(language, "the sender's or recipient's connection was dead",
-                                "발신자나 수신자의 연결이 이미 죽어 있었음"));
+                                "발신자나 수신자의 커넥션이 이미 죽어 있었음"));
     for (unsigned i = 0; i < MISSED_CAUSES; i++)
         deliveries_append_detail(text, sums.missed[i], delivery_cause_labels[i][language]);
 }

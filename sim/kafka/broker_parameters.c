@@ -47,7 +47,7 @@ const struct parameter kafka_broker_parameters[] = {
          "하트비트가 없는 브로커를 리더에서 제외하기까지의 시간"},
     [KAFKA_BROKER_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "5s", NULL, true,
                               "Time from process start until the broker accepts connections",
-                              "프로세스 시작 후 연결을 받기까지 걸리는 시간"},
+                              "프로세스 시작 후 커넥션을 받기까지 걸리는 시간"},
     RESTART_PARAMETER_ROWS(KAFKA_BROKER_PARAMETERS),
 };
 _Static_assert(sizeof kafka_broker_parameters / sizeof kafka_broker_parameters[0] ==

@@ -276,10 +276,10 @@ static const struct metric metrics[] = {
      "Processes killed by the OOM killer", "OOM 킬러가 종료한 프로세스 수", .sense = SENSE_HARM},
     /* Of /proc/net/snmp, by its names. */
     {"tcp_active_opens", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[0]),
-     "Outgoing connections opened (SYN sent)", "이 호스트가 시작한 연결 수(SYN 송신)",
+     "Outgoing connections opened (SYN sent)", "이 호스트가 시작한 커넥션 수(SYN 송신)",
      .sense = SENSE_NEUTRAL},
     {"tcp_passive_opens", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[1]),
-     "Incoming connections opened (SYN received)", "이 호스트로 들어온 연결 수(SYN 수신)",
+     "Incoming connections opened (SYN received)", "이 호스트로 들어온 커넥션 수(SYN 수신)",
      .sense = SENSE_NEUTRAL},
     {"tcp_retrans_segs", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[2]), "Segments retransmitted",
      "재전송한 세그먼트 수", .sense = SENSE_NEUTRAL},
@@ -289,7 +289,7 @@ static const struct metric metrics[] = {
      "Segments sent, excluding retransmissions", "송신한 세그먼트 수(재전송 제외)",
      .sense = SENSE_NEUTRAL},
     {"tcp_estab_resets", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[5]),
-     "Established connections ended by a reset", "RST로 끊긴 연결 수", .sense = SENSE_HARM},
+     "Established connections ended by a reset", "RST로 끊긴 커넥션 수", .sense = SENSE_HARM},
     {"tcp_attempt_fails", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[6]), "Failed connection attempts",
      "실패한 연결 시도 수", .sense = SENSE_HARM},
     {"tcp_listen_overflows", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[7]), "Accept queue overflows",
@@ -300,10 +300,11 @@ static const struct metric metrics[] = {
     {"tcp_timeouts", UNIT_COUNT, METRIC_COUNTER, STATE(tcp[9]), "Retransmission timeouts",
      "재전송 타임아웃 횟수", .sense = SENSE_HARM},
     {"tcp_established", UNIT_COUNT, METRIC_GAUGE, STATE(tcp_established),
-     "Connections in ESTABLISHED", "ESTABLISHED 상태인 연결 수", .sense = SENSE_NEUTRAL},
+     "Connections in ESTABLISHED", "ESTABLISHED 상태인 커넥션 수", .sense = SENSE_NEUTRAL},
     {"tcp_time_wait", UNIT_COUNT, METRIC_GAUGE, STATE(tcp_time_wait),
      "Connections in TIME_WAIT (closed first by this host within the last 60 s)",
-     "TIME_WAIT 상태인 연결 수(최근 60초 안에 이 호스트가 먼저 닫은 연결)", .sense = SENSE_NEUTRAL},
+     "TIME_WAIT 상태인 커넥션 수(최근 60초 안에 이 호스트가 먼저 닫은 커넥션)",
+     .sense = SENSE_NEUTRAL},
     /* The network card: what node_exporter calls node_network_..._total; the loopback is none. */
     {"network_transmit_bytes", UNIT_SIZE, METRIC_COUNTER,
      STATE(card.traffic[NETWORK_CARD_OUT].bytes),
@@ -409,7 +410,7 @@ static const struct parameter parameters[] = {
          "루프백에서만 재사용"},
     [MACHINE_IP_LOCAL_PORT_RANGE] = {"ip_local_port_range", UNIT_TEXT, 0, 0, "32768 60999", NULL,
                                      true, "Ephemeral port range for outgoing connections",
-                                     "나가는 연결에 사용하는 임시 포트 범위"},
+                                     "나가는 커넥션에 사용하는 임시 포트 범위"},
     [MACHINE_SOMAXCONN] = {"somaxconn", UNIT_COUNT, 0, 65535, "4096", NULL, true,
                            "Upper limit on the listen backlog", "listen 백로그의 상한"},
     [MACHINE_TCP_RMEM] = {"tcp_rmem", UNIT_SIZE, 4096, 1 << 30, "8MiB", NULL, true,
@@ -448,7 +449,8 @@ static const struct parameter parameters[] = {
         {"tcp_max_tw_buckets", UNIT_COUNT, 0, 100000000, "auto", "auto=0", true,
          "Maximum TIME_WAIT sockets. Above this limit, closing a connection frees its port "
          "immediately. auto is 16,384 with 4 GiB of memory and 32,768 with 8 GiB",
-         "최대 TIME_WAIT 소켓 수. 초과하면 연결을 닫는 즉시 포트를 반환합니다. auto이면 메모리가 4 "
+         "최대 TIME_WAIT 소켓 수. 초과하면 커넥션을 닫는 즉시 포트를 반환합니다. auto이면 메모리가 "
+         "4 "
          "GiB일 때 16,384개, 8 GiB일 때 32,768개입니다"},
     [MACHINE_SUBNET] =
         {"subnet", UNIT_TEXT, 0, 0, "", NULL, true,

@@ -64,7 +64,7 @@ const struct parameter broker_parameters[] = {
         {"startup", UNIT_DURATION, 0, YEAR_NS, "10s", NULL, true,
          "Time from a restart until the broker accepts connections. A newly added broker is ready "
          "immediately",
-         "재시작 후 연결을 받기까지 걸리는 시간. 새로 추가한 브로커는 즉시 준비됩니다"},
+         "재시작 후 커넥션을 받기까지 걸리는 시간. 새로 추가한 브로커는 즉시 준비됩니다"},
     [BROKER_PARTITION_HANDLING] =
         {"cluster_partition_handling", UNIT_CHOICE, 0, 0, "ignore",
          "ignore|pause_minority|autoheal", true,

@@ -81,7 +81,7 @@ const struct parameter store_parameters[] = {
                                         "디스크리스 동기화 전에 다른 레플리카를 기다리는 시간(초)"},
     [STORE_REPL_TIMEOUT] = {"repl-timeout", UNIT_COUNT, 1, 1000000, "60", NULL, true,
                             "Seconds without traffic after which a replication link is closed",
-                            "복제 연결의 타임아웃(초)"},
+                            "복제 커넥션의 타임아웃(초)"},
     [STORE_REPL_PING_REPLICA_PERIOD] = {"repl-ping-replica-period", UNIT_COUNT, 1, 1000000, "10",
                                         NULL, true,
                                         "Seconds between the master's PINGs to its replicas",
@@ -209,7 +209,7 @@ const struct parameter store_parameters[] = {
          "LFU 카운터가 1 줄어들기까지의 유휴 시간(분). 0이면 줄어들지 않습니다"},
     [STORE_PORT] = {"port", UNIT_COUNT, 0, UINT16_MAX, "6379", NULL, true,
                     "TCP port to listen on. 0 disables listening",
-                    "리스닝 포트. 0이면 연결을 받지 않습니다"},
+                    "리스닝 포트. 0이면 커넥션을 받지 않습니다"},
     [STORE_LAZY_USER_FLUSH] =
         {"lazyfree-lazy-user-flush", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
          "Makes FLUSHALL and FLUSHDB free the keys in the background, as with ASYNC",

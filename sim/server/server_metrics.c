@@ -233,7 +233,7 @@ const struct metric server_metrics[] = {
     {"oom", UNIT_COUNT, COUNTER_MEMBER(heap.oom),
      "OutOfMemoryErrors. A JVM then stops accepting connections and leaves open connections "
      "hanging, while Node exits",
-     "OutOfMemoryError 횟수. 발생하면 JVM은 새 연결을 받지 않고 기존 커넥션에도 응답하지 않으며, "
+     "OutOfMemoryError 횟수. 발생하면 JVM은 새 커넥션을 받지 않고 기존 커넥션에도 응답하지 않으며, "
      "Node는 종료됩니다",
      .sense = SENSE_HARM},
     {"latency_p99", UNIT_DURATION, METRIC_GAUGE, offsetof(struct server, latency), read_p99,

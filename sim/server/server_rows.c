@@ -66,7 +66,7 @@ const struct parameter server_parameters[] = {
                              "Length of the accept queue (listen backlog)",
                              "accept 큐의 길이(listen 백로그)"},
     [SERVER_ACCEPT_COST] = {"accept_cost", UNIT_DURATION, 0, YEAR_NS, "0.2ms", NULL, true,
-                            "CPU time to accept a connection", "연결 수락에 드는 CPU 시간"},
+                            "CPU time to accept a connection", "커넥션 수락에 드는 CPU 시간"},
     [SERVER_SERVICE] = {"service", UNIT_DURATION, 0, YEAR_NS, "1ms", NULL, true,
                         "CPU time per request", "요청당 CPU 시간"},
     [SERVER_SERVICE_DISTRIBUTION] =
@@ -154,12 +154,12 @@ const struct parameter server_parameters[] = {
         {"send_timeout", UNIT_DURATION, MS_NS, YEAR_NS, "20s", NULL, true,
          "How long a write may block before its connection is closed (slow_consumer=block)",
          "쓰기가 이 시간 이상 블로킹되면 커넥션을 닫습니다(slow_consumer=block)"},
-    [SERVER_SLOW_CONSUMER] = {"slow_consumer", UNIT_CHOICE, 0, 0, "block", "block|drop|close|grow",
-                              true,
-                              "How to handle a slow reader: block the write, drop messages, close "
-                              "the connection, or buffer on the heap without limit",
-                              "수신이 느린 클라이언트의 처리 방식: 쓰기 블로킹, 메시지 폐기, 연결 "
-                              "종료, 힙에 무제한 버퍼링"},
+    [SERVER_SLOW_CONSUMER] =
+        {"slow_consumer", UNIT_CHOICE, 0, 0, "block", "block|drop|close|grow", true,
+         "How to handle a slow reader: block the write, drop messages, close "
+         "the connection, or buffer on the heap without limit",
+         "수신이 느린 클라이언트의 처리 방식: 쓰기 블로킹, 메시지 폐기, 커넥션 "
+         "종료, 힙에 무제한 버퍼링"},
     [SERVER_SEND_BUFFER] = {"send_buffer", UNIT_SIZE, 0, 1000000000000, "64KB", NULL, true,
                             "High-water mark of a connection's send buffer, above which "
                             "slow_consumer=drop or close applies. stack=stomp closes the session",
@@ -220,14 +220,15 @@ const struct parameter server_parameters[] = {
     [SERVER_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
                         "Time from start, restart or power-on until the server accepts "
                         "connections. A newly added server is ready immediately",
-                        "start, restart, power-on 뒤에 연결을 받기까지 걸리는 시간. 새로 추가한 "
+                        "start, restart, power-on 뒤에 커넥션을 받기까지 걸리는 시간. 새로 추가한 "
                         "서버는 즉시 준비됩니다"},
     [SERVER_SHUTDOWN] =
         {"shutdown", UNIT_CHOICE, 0, 0, "immediate", "immediate|graceful", true,
          "Shutdown mode. An immediate shutdown exits at once (nginx -s stop). A graceful shutdown "
          "stops accepting connections and finishes active requests (nginx -s quit, and Spring Boot "
          "since 3.4)",
-         "stop 시 동작. immediate이면 즉시 종료합니다(nginx -s stop). graceful이면 새 연결을 받지 "
+         "stop 시 동작. immediate이면 즉시 종료합니다(nginx -s stop). graceful이면 새 커넥션을 "
+         "받지 "
          "않고 처리 중인 요청을 마친 뒤 종료합니다(nginx -s quit, Spring Boot 3.4 이상)"},
     [SERVER_SHUTDOWN_TIMEOUT] =
         {"shutdown_timeout", UNIT_DURATION, 0, YEAR_NS, "30s", NULL, true,
@@ -269,7 +270,7 @@ const struct parameter server_parameters[] = {
     [SERVER_QUEUE_FULL] =
         {"queue_full", UNIT_CHOICE, 0, 0, "503", "503|close", true,
          "Behavior when the queue is full: return 503, or close the connection as Tomcat does",
-         "큐가 가득 찼을 때의 동작: 503 반환 또는 Tomcat처럼 응답 없이 연결 종료"},
+         "큐가 가득 찼을 때의 동작: 503 반환 또는 Tomcat처럼 응답 없이 커넥션 종료"},
     [SERVER_QUEUE_TIMEOUT] =
         {"queue_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
          "Maximum time in the queue, after which a request gets 503 without being processed. 0s "

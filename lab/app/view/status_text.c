@@ -57,7 +57,7 @@ void status_duration_add(struct text *to, int64_t time_ns, enum language languag
 const char *resource_abbreviation(enum resource_type type, enum language language)
 {
     static const char *const names[RESOURCE_TYPES][LANGUAGES] = {
-        [RESOURCE_NETWORK] = {"network", "대역폭"}, [RESOURCE_CONNECTIONS] = {"sockets", "연결"},
+        [RESOURCE_NETWORK] = {"network", "대역폭"}, [RESOURCE_CONNECTIONS] = {"sockets", "커넥션"},
         [RESOURCE_FILES] = {"files", "파일"},       [RESOURCE_EVENT_LOOPS] = {"loops", "루프"},
         [RESOURCE_POOL] = {"pool", "커넥션 풀"},    [RESOURCE_DISK_IO] = {"I/O", "I/O"}};
     return names[type][language] ? names[type][language] : resource_name(type, language);

@@ -70,7 +70,7 @@ static const struct {
     {"queries", "queries", "쿼리"},
     {"threads", "threads", "스레드"},
     {"connects", "connects", "연결 시도"},
-    {"opened", "open connections", "열린 연결"},
+    {"opened", "open connections", "열린 커넥션"},
     {"tw-app", "app TIME_WAITs", "앱 TIME_WAIT"},
     {"tw-web", "server TIME_WAITs", "서버 TIME_WAIT"},
 };

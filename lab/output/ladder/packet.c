@@ -8,7 +8,7 @@ const char *ladder_purpose(const struct ladder_segment *segment, enum language l
     const struct wire_segment *wire = &segment->wire;
     if (wire->flags & WIRE_RST)
         return tr(language, "RST aborts the connection, or reports that it does not exist.",
-                  "RST는 연결을 즉시 끊거나 해당 연결이 없음을 알리는 패킷입니다.");
+                  "RST는 연결을 즉시 끊거나 해당 커넥션이 없음을 알리는 패킷입니다.");
     if (wire->again)
         return tr(language, "This is a retransmission of a segment that was not acknowledged.",
                   "ACK를 받지 못한 세그먼트를 재전송한 패킷입니다.");

@@ -177,7 +177,7 @@ static const struct report_def {
     {"route", "the steps of the route NAME, with their timings",
      "NAME 라우트의 각 단계와 소요 시간", NULL, act_report_route, NULL},
     {"ladder", "the packets captured for the last connection, for NAME, or on the link A~B",
-     "마지막 연결, NAME 또는 A~B 구간의 패킷", NULL, act_report_ladder, NULL},
+     "마지막 커넥션, NAME 또는 A~B 구간의 패킷", NULL, act_report_ladder, NULL},
     {"collision", "the first two requests that collided, in any route or in ROUTE",
      "전체 라우트 또는 ROUTE에서 처음 충돌한 두 요청", NULL, act_report_collision, NULL},
 };

@@ -89,7 +89,7 @@ static const char *format_connection_memory(struct frame_context *frame,
         count = users;
     }
     if (frame->exploring) /* The users' box has the count. */
-        return PRINT("%.*f KB each", "연결당 %.*f KB", kilobytes < 9.95, kilobytes);
+        return PRINT("%.*f KB each", "커넥션당 %.*f KB", kilobytes < 9.95, kilobytes);
     return frame_context_print(frame, "%s × %.*f KB", frame_context_count(frame, count),
                                kilobytes < 9.95, kilobytes);
 }

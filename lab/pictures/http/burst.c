@@ -17,7 +17,7 @@ static const struct {
     struct words label, short_label;
 } burst_bars[BURST_PHASES] = {
     [BURST_WAITING] = {{STYLE_SURFACE, STYLE_MUTED, STYLE_LINE, "·"},
-                       {{"waits for the connection", "연결 사용 대기"}},
+                       {{"waits for the connection", "커넥션 사용 대기"}},
                        {{"waits", "대기"}}},
     [BURST_TCP] = {{STYLE_WARN, STYLE_BASE, STYLE_WARN, "▒"}, {{"TCP", "TCP"}}, {{"TCP", "TCP"}}},
     [BURST_TLS] = {{STYLE_WARN_SOFT, STYLE_BASE, STYLE_WARN_SOFT, "░"},
@@ -105,7 +105,7 @@ static void burst_draw_result(struct frame_context *frame, const struct burst_vi
 
     const char *text = SAY("failed", "실패");
     if (row->request->refusal == REFUSED_BROKEN)
-        text = UI_FIT(room, SAY("failed: connection closed", "실패: 이미 닫힌 연결"), text);
+        text = UI_FIT(room, SAY("failed: connection closed", "실패: 이미 닫힌 커넥션"), text);
     ui_text(canvas, index, column, 0, STYLE_BAD, text);
 }
 

@@ -189,7 +189,7 @@ static const char *app_note(struct frame_context *frame, const struct exchange *
         return !segment->wire.opener
                    ? exchange->has_handshake ? "" : reuse_note(frame, segment, columns)
                    : UI_FIT(columns,
-                            SAY(UI_BAD("closes, GET fails"), UI_BAD("연결 종료, 요청 실패")),
+                            SAY(UI_BAD("closes, GET fails"), UI_BAD("커넥션 종료, 요청 실패")),
                             SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
                             SAY(UI_BAD("fails"), UI_BAD("실패")));
     if (!exchange->has_handshake && segment != exchange->response)
@@ -235,7 +235,7 @@ static const char *server_note(struct frame_context *frame, const struct exchang
     if (packet->segment == exchange->request)
         return UI_FIT(columns, SAY("request", "요청"));
     if (packet->kind == PACKET_CLOSE && wire->opener && exchange->response)
-        return UI_FIT(columns, wire->again ? SAY("resent", "재전송") : SAY("close", "연결 종료"));
+        return UI_FIT(columns, wire->again ? SAY("resent", "재전송") : SAY("close", "커넥션 종료"));
     return "";
 }
 

@@ -70,7 +70,7 @@ static void draw_ports(struct frame_context *frame, unsigned side, struct canvas
          sending = look_number(snapshot, endpoints.client, "sent") > 0;
     enum ui_wire_state healthy_state = sending ? WIRE_FLOWING : WIRE_IDLE;
     nodes[0].box.lines[0] = metric_amount(frame, snapshot, endpoints.client, "connects",
-                                          STYLE_STRONG, "%s connected", "연결 %s개");
+                                          STYLE_STRONG, "%s connected", "커넥션 %s개");
     if (!frame->exploring)
         nodes[0].box.lines[1] = metric_amount(frame, snapshot, endpoints.client, "failed",
                                               STYLE_BAD, "%s failed", "실패 %s건");
@@ -212,8 +212,8 @@ static void draw_connections(struct frame_context *frame, unsigned side, struct 
     if (pool > 1) {
         const char *open = metric_text(frame, snapshot, endpoints.client, "connections",
                                        server->state ? STYLE_WARN : STYLE_STRONG);
-        app->lines[0] = PRINT("%s connections open", "열린 연결 %s개", open);
-        app->short_lines[0] = PRINT("%s open", "연결 %s개", open);
+        app->lines[0] = PRINT("%s connections open", "열린 커넥션 %s개", open);
+        app->short_lines[0] = PRINT("%s open", "커넥션 %s개", open);
         nodes[0].extra_rows = frame->unanswered || canvas->rows < 5 ? 0 : UI_MAX_DOT_ROWS;
     } else {
         const char *opened =

@@ -64,7 +64,7 @@ static const char *get_phase_name(const struct frame_context *frame, enum reques
     case PHASE_REQUEST:
         return SAY("request", "요청");
     default:
-        return SAY("close", "연결 종료");
+        return SAY("close", "커넥션 종료");
     }
 }
 

@@ -11,7 +11,7 @@ static const struct server_resource {
     struct words label;
     int priority[2]; /* Without and with requests.  It is fixed, so compared servers match. */
 } resources[WALLS] = {
-    {WALL_CONNECTIONS, "connections", false, false, {{"connections", "연결"}}, {4, 1}},
+    {WALL_CONNECTIONS, "connections", false, false, {{"connections", "커넥션"}}, {4, 1}},
     {WALL_HEAP, "heap_live", false, false, {{"heap", "힙"}}, {3, 2}},
     {WALL_GC, "gc_share", false, false, {{"GC", "GC"}}, {1, 0}},
     {WALL_CPU, "cpu", true, false, {{"CPU", "CPU"}}, {2, 3}},
@@ -309,7 +309,7 @@ static int build_connections_chain(struct frame_context *frame, unsigned side,
     /* An idle connection takes no CPU time, so a busy CPU needs explaining. */
     if (arriving && !server.box.state && !frame->unanswered &&
         snapshot->walls.of[WALL_CPU].used > snapshot->walls.of[WALL_CPU].limit / 10)
-        server.box.legend = SAY("CPU: new connections", "CPU: 새 연결 처리");
+        server.box.legend = SAY("CPU: new connections", "CPU: 새 커넥션 처리");
     nodes[0] = connecting_users_node(frame, system, tall);
     if (frame_context_is_split(
             frame)) { /* Half of the screen has no room for dots or the backlog. */

@@ -143,7 +143,7 @@ static struct variant_card protocol_card(struct frame_context *frame,
         .name = "protocol",
         .tag = version == 3 ? "QUIC" : "TCP",
         .lines = {
-            PRINT("%s connection%s", "연결 %s개%s", styled_count(frame, open, STYLE_STRONG),
+            PRINT("%s connection%s", "커넥션 %s개%s", styled_count(frame, open, STYLE_STRONG),
                   SAY(open == 1 ? "" : "s", "")),
             PRINT("%s in flight", "응답 대기 %s건",
                   metric_text(frame, snapshot, endpoints->client, "in_flight", STYLE_STRONG))}};

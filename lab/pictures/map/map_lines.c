@@ -100,7 +100,7 @@ static const struct fact_definition {
      "stale_connections",
      STYLE_WARN,
      1,
-     {"# on old primary", "이전 DB 연결 #개"},
+     {"# on old primary", "이전 DB 커넥션 #개"},
      {"# stale", "이전 #개"}},
     {KIND_PGBOUNCER, "cl_waiting", STYLE_WARN, 1, {"# waiting", "대기 #개"}, {0}},
     {KIND_RABBITMQ,

@@ -172,7 +172,7 @@ const char *resource_name(enum resource_type type, enum language language)
         [RESOURCE_PORTS] = {"ports", "포트"},
         [RESOURCE_LINK] = {"link", "대역폭"},
         [RESOURCE_NETWORK] = {"network", "네트워크"},
-        [RESOURCE_CONNECTIONS] = {"connections", "연결 수"},
+        [RESOURCE_CONNECTIONS] = {"connections", "커넥션 수"},
         [RESOURCE_FILES] = {"open files", "파일 수"},
         [RESOURCE_THREADS] = {"threads", "스레드"},
         [RESOURCE_EVENT_LOOPS] = {"event loops", "이벤트 루프"},

@@ -92,7 +92,7 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
                 TR("You have measured the slowest normal response and stay above it.",
                    "가장 느린 정상 응답을 측정해 그보다 길게 잡아야 합니다."),
                 TR("Slower responses fail, and idle WebSockets and event streams are closed.",
-                   "더 느린 응답은 실패하고 유휴 WebSocket과 SSE 연결은 끊어집니다."),
+                   "더 느린 응답은 실패하고 유휴 WebSocket과 SSE 커넥션은 끊어집니다."),
                 true},
             commands);
 }

@@ -504,7 +504,7 @@ void timeout_plan(const struct planner *planner)
                                "{0}의 @Cacheable 메서드가 예외를 던집니다.")
                           : TR("Lettuce in {0} can keep using {1} after a failover, because a "
                                "silent master does not close its connections.",
-                               "응답 없는 마스터는 연결을 닫지 않으므로 {0}의 Lettuce가 페일오버 "
+                               "응답 없는 마스터는 커넥션을 닫지 않으므로 {0}의 Lettuce가 페일오버 "
                                "뒤에도 {1}에 계속 요청할 수 있습니다."),
                       review_label_of(review, caller), review_label_of(review, planner->id));
     }

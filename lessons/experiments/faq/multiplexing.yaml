@@ -8,7 +8,7 @@
     words: "HTTP version, multiplexing, upgrade to HTTP/2, why HTTP/2 is faster, six connections, parallel requests, h2, which protocol, benefit of HTTP/2"
   ko:
     question: "HTTP/1.1, HTTP/2, HTTP/3은 무엇이 다른가요?"
-    conclusion: "HTTP/1.1은 연결 하나로 요청을 하나씩 보내고, HTTP/2는 여러 요청을 동시에 보내며(멀티플렉싱), HTTP/3은 QUIC을 써서 패킷이 손실된 응답만 늦어집니다."
+    conclusion: "HTTP/1.1은 커넥션 하나로 요청을 하나씩 보내고, HTTP/2는 여러 요청을 동시에 보내며(멀티플렉싱), HTTP/3은 QUIC을 써서 패킷이 손실된 응답만 늦어집니다."
     fix: "브라우저와 앱에는 HTTP/2를 쓰고 손실이 잦은 망에는 HTTP/3을 더하되, 데이터 센터 안에서는 HTTP/1.1로 충분합니다."
     words: "HTTP 버전, 멀티플렉싱, HTTP/2 도입, HTTP/2가 빠른 이유, 연결 6개, 동시 요청, 다중화, 프로토콜 선택, HTTP/2로 바꾸면 빨라지나"
 

@@ -49,6 +49,6 @@
     words: "dead chat host, stranded users, STOMP heartbeats, half-open WebSocket, never reconnects, shutdown-sessions, detect a dead WebSocket"
   ko:
     question: "채팅 호스트가 죽으면 웹소켓 사용자는 왜 고립되나요?"
-    conclusion: "꺼진 호스트는 연결을 닫지 못하므로, 로드 밸런서나 하트비트가 닫을 때까지 웹소켓은 열린 것처럼 보이면서 아무것도 전달하지 않습니다."
+    conclusion: "꺼진 호스트는 커넥션을 닫지 못하므로, 로드 밸런서나 하트비트가 닫을 때까지 웹소켓은 열린 것처럼 보이면서 아무것도 전달하지 않습니다."
     fix: "HAProxy에는 `on-marked-down shutdown-sessions`를, nginx 뒤에서는 STOMP 하트비트를 설정하세요(`outage checklist stomp-heartbeats`)."
     words: "죽은 채팅 호스트, 고립된 사용자, STOMP 하트비트, 좀비 웹소켓, 재접속을 안 함, shutdown-sessions, 끊긴 웹소켓 감지"

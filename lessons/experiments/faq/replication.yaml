@@ -8,7 +8,7 @@
     words: "Lettuce does not reconnect, RedisCommandTimeoutException, app hangs after failover, Spring Boot Sentinel settings, read-from, switch to the new master, client stuck, needs an app restart, app still uses the old master, Spring keeps the old IP after the master changed"
   ko:
     question: "Spring 앱은 Redis 페일오버를 자동으로 따라가나요?"
-    conclusion: "죽은 호스트는 연결을 닫지 못하므로, 기본 설정의 Lettuce는 Sentinel이 레플리카를 승격한 뒤에도 이전 마스터를 계속 기다립니다."
+    conclusion: "죽은 호스트는 커넥션을 닫지 못하므로, 기본 설정의 Lettuce는 Sentinel이 레플리카를 승격한 뒤에도 이전 마스터를 계속 기다립니다."
     fix: "`spring.data.redis.sentinel.nodes`와 함께 `spring.data.redis.lettuce.read-from=upstream`과 `spring.data.redis.timeout=1s`를 설정하세요."
     words: "Lettuce 재연결, RedisCommandTimeoutException, 페일오버 후 앱 멈춤, 스프링 센티널 설정, read-from, 새 마스터로 전환, 레터스, 앱을 재시작해야 복구, 앱이 새 마스터를 찾는, 마스터 바뀐 뒤 스프링이 예전 IP"
 

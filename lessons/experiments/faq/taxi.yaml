@@ -8,7 +8,7 @@
     words: "WebSocket vs polling, SSE, real-time updates, live location, server push, taxi map, live notifications, why WebSocket for chat, show a driver moving live, SSE vs WebSocket, rather than asking every second, check for updates at intervals, in-app notifications, order status updates"
   ko:
     question: "웹소켓, 폴링, SSE 중 무엇을 써야 하나요?"
-    conclusion: "폴링은 매번 HTTP 요청 비용이 들고 평균적으로 주기의 절반만큼 늦지만, 웹소켓은 열린 연결로 변경 사항을 즉시 푸시합니다."
+    conclusion: "폴링은 매번 HTTP 요청 비용이 들고 평균적으로 주기의 절반만큼 늦지만, 웹소켓은 열린 커넥션으로 변경 사항을 즉시 푸시합니다."
     fix: "잦고 급한 갱신에는 웹소켓을, 서버만 보낸다면 SSE를, 몇 초 늦어도 된다면 폴링을 쓰세요."
     words: "웹소켓 폴링 차이, SSE, 실시간 갱신, 실시간 위치, 서버 푸시, 택시 위치, 실시간 알림, 채팅에 웹소켓 쓰는 이유, 실시간 위치 전달, 채팅에 웹소켓을 쓰는 이유, 주기적으로 조회, 주문 상태 갱신"
 
@@ -21,7 +21,7 @@
     words: "WebSocket handshake, 101 Switching Protocols, Upgrade header, WebSocket vs HTTP, bidirectional, frames, how WebSockets work, WebSocket behind nginx, WebSocket, establish a WebSocket connection, why use WebSockets, server sends data to the client first"
   ko:
     question: "웹소켓은 무엇이고, HTTP와 어떻게 다른가요?"
-    conclusion: "웹소켓은 HTTP 업그레이드 요청 하나로 시작하며, `101` 응답 뒤에는 열린 연결에서 양쪽이 HTTP 헤더 없이 작은 프레임을 주고받습니다."
+    conclusion: "웹소켓은 HTTP 업그레이드 요청 하나로 시작하며, `101` 응답 뒤에는 열린 커넥션에서 양쪽이 HTTP 헤더 없이 작은 프레임을 주고받습니다."
     fix: "프록시가 `Upgrade`와 `Connection` 헤더를 전달하게 하고, `proxy_read_timeout`보다 짧은 주기로 핑을 보내세요."
     words: "웹소켓 핸드셰이크, 101 Switching Protocols, Upgrade 헤더, 웹소켓이란, 양방향 통신, 프레임, 웹소켓 동작 원리, nginx 뒤 웹소켓, 웹소켓을 쓰는 이유, 서버가 클라이언트로 먼저 데이터 전송"
 

@@ -30,7 +30,7 @@ static const struct words delivery_cause_sentences[DELIVERY_REASONS] = {
     [MISSED_RETURNED] = {{"The route returned without broadcasting the messages.",
                           "라우트가 메시지를 브로드캐스트하지 않고 종료했습니다."}},
     [CAUSE_DEAD_CONNECTION] = {{"Messages were sent over connections that had already died.",
-                                "이미 죽은 연결로 메시지를 보냈습니다."}},
+                                "이미 죽은 커넥션으로 메시지를 보냈습니다."}},
     [DELIVERY_LATE] = {{"Messages took longer than the client's timeout.",
                         "메시지 전달이 클라이언트 타임아웃보다 오래 걸렸습니다."}}};
 

@@ -92,7 +92,7 @@ const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum lang
 const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language language)
 {
     static const struct words labels[CAPACITY_CAUSES + 1] = {
-        [CAPACITY_CONNECTIONS] = {{"connections", "연결 수"}},
+        [CAPACITY_CONNECTIONS] = {{"connections", "커넥션 수"}},
         [CAPACITY_HEAP] = {{"heap", "힙"}},
         [CAPACITY_RAM] = {{"RAM", "RAM"}},
         [CAPACITY_THREADS] = {{"threads", "스레드"}},
