@@ -119,7 +119,7 @@ const struct lab_command lab_commands[] = {
     {"goal", "goal [\"SENTENCE\"] METRIC OP VALUE",
      "defines a goal; if SENTENCE is omitted, the goal applies to an incident and is measured from "
      "the time you are paged",
-     "목표를 정의합니다. 설명을 생략하면 장애 대응 목표로 간주해 온콜 호출 시점부터 집계합니다",
+     "목표를 정의합니다. 설명을 생략하면 장애 대응 목표로 간주해 온콜 알림 시점부터 집계합니다",
      act_goal, COMMAND_LESSON, 0, NAMES_PARTS},
     {"reveal", "reveal COMMAND", "defines a solution that passes the goals",
      "목표를 통과하는 해결책을 정의합니다", act_reveal, COMMAND_LESSON | COMMAND_HOLDS_TIMED, 1,

@@ -40,9 +40,9 @@ const char *caption_describe_stranded(struct frame_context *frame, int64_t count
 {
     if (count == 1)
         return TR("One user is stranded on a dead connection.",
-                  "사용자 1명이 죽은 커넥션에 고립됐습니다.");
+                  "사용자 1명이 연결이 끊긴 줄 모르고 기다립니다.");
     return SAY("%s users are stranded on dead connections.",
-               "사용자 %s명이 죽은 커넥션에 고립됐습니다.", frame_context_count(frame, count));
+               "사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다.", frame_context_count(frame, count));
 }
 
 const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,

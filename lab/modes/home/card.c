@@ -237,7 +237,7 @@ static void take_on_call_card(struct home_card *card, enum language language)
     text_add(&TEXT(card->teaser),
              tr(language,
                 "An alert pages you. Find the cause with real commands, and restore the service.",
-                "알림으로 호출을 받습니다. 실제 명령으로 원인을 찾고 서비스를 복구해 보세요."));
+                "온콜 알림을 받습니다. 실제 명령으로 원인을 찾고 서비스를 복구해 보세요."));
     card->buttons[0] = (struct ui_button){
         "Enter", tr(language, "List the incidents", "장애 목록 보기"), .primary = true};
 }

@@ -32,7 +32,7 @@ static void report_offline_users(struct world *world, uint32_t id, struct text *
     if (stranded != 0)
         text_add_count(text, stranded,
                        tr(language, "of the connected users are stranded on a dead connection",
-                          "연결된 사용자 중 죽은 커넥션에 고립된 사용자"));
+                          "연결이 끊긴 줄 모르고 기다리는 사용자"));
 
     const uint64_t seconds = (offline_max_ns(world, id) + SECOND_NS / 2) / SECOND_NS;
     if (seconds != 0)

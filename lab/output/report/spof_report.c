@@ -159,7 +159,7 @@ static void spof_append_stranded(struct text *text, const struct spof_part *part
                                           "on_marked_down=shutdown-sessions를 설정하세요"}}};
     text_printf(text,
                 tr(language, "open WebSockets strand %s of the users; %s",
-                   "열린 웹소켓에 사용자 %s명이 고립됩니다. %s"),
+                   "웹소켓 사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다. %s"),
                 GROUPED(part->stranded), cures[part->cure].in[language]);
 }
 

@@ -119,7 +119,7 @@ static void draw_notifications(struct frame_context *frame, unsigned side, struc
                 continue;
             int column = history_column_at(axis, event->time_ns);
             enum style style = (is_page ? STYLE_BAD : STYLE_TEXT) | STYLE_BOLD;
-            const char *label = is_page ? SAY("page", "호출") : "RESOLVED";
+            const char *label = is_page ? SAY("page", "온콜 알림") : "RESOLVED";
             if (!labels) {
                 ui_text(canvas, row, column, 0, style, "●");
                 ui_regions_add(canvas, (struct rect){row, column, 1, 1}, "phone", NULL);
@@ -163,5 +163,5 @@ void alert_history_draw(struct frame_context *frame, unsigned side, struct canva
         shape_write_if_blank(canvas, top + pitch, history_column_at(&axis, snapshot->now_ns) + 2,
                              STYLE_MUTED, "inactive");
     if (!snapshot->waits.alert.view.pages)
-        ui_text(canvas, top + 2 * pitch, axis.first, 0, STYLE_TEXT, SAY("silent", "미호출"));
+        ui_text(canvas, top + 2 * pitch, axis.first, 0, STYLE_TEXT, SAY("silent", "알림 없음"));
 }

@@ -93,7 +93,7 @@ static struct ui_node phone_node(struct frame_context *frame, unsigned side,
         node.box.short_lines[1] = last ? notification_text(frame, last, false) : NULL;
         return node;
     }
-    node.box.lines[0] = chain_tr(frame, "silent", "미호출");
+    node.box.lines[0] = chain_tr(frame, "silent", "알림 없음");
     for (int i = 0; i < 2 && last; i++, last = monitoring->previous) {
         node.box.lines[i] = notification_text(frame, last, with_times);
         node.box.short_lines[i] = notification_text(frame, last, false);
@@ -247,7 +247,7 @@ static void draw_resolved(struct frame_context *frame, unsigned side, struct can
         nodes[2].drop_order = nodes[0].drop_order + 1;
         /* A narrow screen has no room for the phone's box. */
         if (canvas->phone && frame->exploring && monitoring.last)
-            nodes[1].box.legend = chain_tr(frame, UI_BAD_BOLD("paged you"), UI_BAD_BOLD("호출함"));
+            nodes[1].box.legend = chain_tr(frame, UI_BAD_BOLD("paged you"), UI_BAD_BOLD("알림 수신"));
     } else if (states) { /* The history has the values. */
         nodes[1].box.lines[1] = NULL;
     } else if (area.rows <= 4) { /* The rule has no row, so it must not widen the box. */

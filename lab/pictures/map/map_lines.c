@@ -183,7 +183,7 @@ static const struct fact_definition {
      "pages",
      STYLE_TEXT,
      0,
-     {"# pages sent", "온콜 호출 #건"},
+     {"# pages sent", "온콜 알림 #건"},
      {"# pages", "온콜 #건"}},
     {KIND_HPA, "ready_replicas", STYLE_STRONG, 0, {"# ready", "준비 완료 #개"}, {0}},
     {KIND_HPA, "desired", STYLE_TEXT, 0, {"# desired", "목표 #개"}, {0}},
