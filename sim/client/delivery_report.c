@@ -47,7 +47,7 @@ static void deliveries_append_client(const struct world *world, struct text *tex
         text_add_count(text, outcomes.overdue,
                        tr(language, "overdue: not delivered within the client's timeout",
                           "클라이언트 타임아웃이 지나도록 미도착"));
-    text_add_count(text, outcomes.missed, tr(language, "missed", "전달 실패"));
+    text_add_count(text, outcomes.missed, tr(language, "missed", "누락"));
     if (world->history != 0)
         text_add_count(text, sums.recovered, tr(language, "recovered", "복구됨(전달 완료에 포함)"));
 

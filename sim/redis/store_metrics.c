@@ -230,8 +230,8 @@ const struct metric store_metrics[] = {
          "성공 응답을 받았지만 지금 전원과 네트워크가 함께 끊기면 유실될 쓰기 수",
          .sense = SENSE_BACKLOG, .flags = METRIC_AT_RISK),
     READ("at_risk_disk", UNIT_COUNT, GAUGE, read_risk_disk,
-         "Acknowledged writes that would be lost if the host were destroyed now",
-         "성공 응답을 받았지만 지금 호스트가 파괴되면 유실될 쓰기 수", .sense = SENSE_BACKLOG,
+         "Acknowledged writes that would be lost if the host died now",
+         "성공 응답을 받았지만 지금 호스트에 장애가 나면 유실될 쓰기 수", .sense = SENSE_BACKLOG,
          .flags = METRIC_AT_RISK),
     READ("only_copied", UNIT_COUNT, GAUGE, read_only_copied,
          "Acknowledged writes that exist only on a replica, because this store is down and never "

@@ -42,7 +42,8 @@ const char *caption_describe_stranded(struct frame_context *frame, int64_t count
         return TR("One user is stranded on a dead connection.",
                   "사용자 1명이 연결이 끊긴 줄 모르고 기다립니다.");
     return SAY("%s users are stranded on dead connections.",
-               "사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다.", frame_context_count(frame, count));
+               "사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다.",
+               frame_context_count(frame, count));
 }
 
 const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,

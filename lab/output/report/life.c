@@ -55,7 +55,7 @@ static const struct sentence {
      "스냅샷이 완료되어 쓰기가 디스크에 저장되었습니다."},
     {TRACE_REWRITTEN, "Included the write in the rewritten AOF.", "재작성한 AOF에 포함되었습니다."},
     {TRACE_POWER_CUT, "Lost power.", "전원이 차단되었습니다."},
-    {TRACE_DESTROYED, "The host and disk were destroyed.", "디스크와 함께 파괴되었습니다."},
+    {TRACE_DESTROYED, "The host died with its disk.", "호스트 장애로 디스크까지 잃었습니다."},
     {TRACE_POWER_ON, "Power was restored.", "전원이 켜졌습니다."},
     {TRACE_KILLED, "Was killed (SIGKILL).", "SIGKILL로 강제 종료되었습니다."},
     {TRACE_OOM_KILL, "Was killed by the OOM killer.", "OOM killer에 의해 강제 종료되었습니다."},

@@ -247,7 +247,8 @@ static void draw_resolved(struct frame_context *frame, unsigned side, struct can
         nodes[2].drop_order = nodes[0].drop_order + 1;
         /* A narrow screen has no room for the phone's box. */
         if (canvas->phone && frame->exploring && monitoring.last)
-            nodes[1].box.legend = chain_tr(frame, UI_BAD_BOLD("paged you"), UI_BAD_BOLD("알림 수신"));
+            nodes[1].box.legend =
+                chain_tr(frame, UI_BAD_BOLD("paged you"), UI_BAD_BOLD("알림 수신"));
     } else if (states) { /* The history has the values. */
         nodes[1].box.lines[1] = NULL;
     } else if (area.rows <= 4) { /* The rule has no row, so it must not widen the box. */
