@@ -251,7 +251,7 @@ static void capacity_keeps_its_resource(void **state)
     bar.cases[0].name = "프로세스 강제 종료";
     draw(&bar, 80, 24);
     assert_shows("프로세스 강제 종료", true);
-    assert_shows("연결", true);
+    assert_shows("커넥션", true);
     run.status.resource = RESOURCE_POOL;
     draw(&bar, 120, 40);
     assert_shows("Redis 커넥션 풀 100%", true);

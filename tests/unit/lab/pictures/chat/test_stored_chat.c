@@ -41,13 +41,13 @@ static void a_gap_stays_and_has_ids_at_80_columns(void **state)
     struct lab *lab = open_at(LANGUAGE_EN, LESSON);
     skip_to_question(lab, 1);
     run_to(lab, 3000);
-    assert_omits(lab, "missing");
+    assert_omits(lab, "missed");
     set_size(lab, 24, 80);
     assert_shows(lab, "│  1  2  3");
     set_size(lab, 40, 120);
     watch_until(lab, 19000);
     assert_marks_match_metrics(lab);
-    assert_draws_metric(lab, "users.missed", "missing");
+    assert_draws_metric(lab, "users.missed", "missed");
     assert_int_equal(times_drawn(lab, "✓  ×  ×  ×  ×  ×  ×  ✓"), 2);
     set_size(lab, 24, 80);
     assert_shows(lab, "9 10 11 12 13 14 15");

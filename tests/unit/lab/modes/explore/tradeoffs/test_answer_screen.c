@@ -266,7 +266,7 @@ static void the_title_of_the_next_step_gives_way_to_the_other_buttons(void **sta
     view->has_cursor = false;
     view->next.short_label = &next;
     text_add(&TEXT_CLEARED(view->next.label[0]), "w");
-    const int room = 1 + 79 - (tiny_find_column("notes") + (int)strlen("notes "));
+    const int room = 1 + 79 - (tiny_find_column("Checklist") + (int)strlen("Checklist "));
     text_add(&TEXT_CLEARED(view->next.label[0]), make_word(room));
     assert_int_equal(tiny_find_row("www"), tiny_find_row("Checklist"));
     text_add(&TEXT_CLEARED(view->next.label[0]), make_word(room + 1));
