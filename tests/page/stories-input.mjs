@@ -160,7 +160,7 @@ export default {
         size = await tab.size();
         const right = size.left + size.columns * size.width, bottom = size.top + size.rows * size.height;
         const bar = await tab.page.locator('#bar').boundingBox();
-        const fills = right <= width && right > width - 20 && bottom <= bar.y && bottom > bar.y - 30 && bar.y + bar.height === height;
+        const fills = right <= width && right > width - 20 && bottom <= bar.y && bottom > bar.y - size.height - 3 && bar.y + bar.height === height;
         return fills && size.columns >= 80 && size.rows >= 24 && (await tab.rows()).at(-1).includes('? help');
       }, () => `${width}x${height}: ${JSON.stringify(size)}`);
     }
