@@ -54,7 +54,8 @@ static int stages_draw_stage(const struct model *model, struct canvas *canvas, s
 int stages_draw_row(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const uint32_t resume_step = path_find_resume_step(model);
-    const char *arrow = canvas->phone ? " › " : "   ›   ";
+    /* The gaps are skipped, because a drawn blank would erase the edge of a stage's target. */
+    const int gap = canvas->phone ? 1 : 3;
     /* Below a long card, a short phone needs its last rows for a topic and the page buttons. */
     if (canvas->phone && area.rows < 3 * TAP_ROWS)
         return 0;
@@ -68,7 +69,7 @@ int stages_draw_row(const struct model *model, struct canvas *canvas, struct rec
         if (!path_list_stage(model, stage).count)
             continue;
         if (area.column > first_column)
-            area.column = ui_text(canvas, area.row, area.column, 0, STYLE_MUTED, arrow);
+            area.column = ui_text(canvas, area.row, area.column + gap, 0, STYLE_MUTED, "›") + gap;
         area.column = stages_draw_stage(model, canvas, area, stage, resume_step);
     }
     return canvas->phone ? TAP_ROWS : 2;
