@@ -6,6 +6,7 @@ import {findWords, readState, tapWords} from './touch.mjs';
 
 const MIN_PIXELS = 44;
 const MAX_TAPS = 60;
+const LAST_LEVEL = '#grow-a-chat&level=6&changes=sockets,threads,autostart,always,second,bus,fetch,move,heartbeat,standby,sentinel,follow,mysql,slow,down';
 
 /** Runs in the page. It collects the low targets in `window.lowTargets`, each with the first screen that had it. */
 async function watchTargets(minPixels) {
@@ -97,6 +98,15 @@ async function playLevel(tab) {
   await tab.shows('Restart containers');
 }
 
+/** The largest design has several tests, which share one target that opens their list. */
+async function playLastLevel(tab) {
+  await tapUntilTarget(tab, ['Skip to the result', 'Run', 'Start designing', 'Change the design'], 'Review the design');
+  await tapInTurn(tab, '✓');
+  await tab.shows('Levels 1 to 5');
+  await tapInTurn(tab, 'Levels 1 to 5');
+  await tab.shows(/✓ ✓ ✓ \[✓\]/);
+}
+
 async function playIncident(tab) {
   await tab.page.evaluate(() => (location.hash = '#drill=logins-fail-again'));
   const labels = ['Name the cause', 'Test my repair', 'Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Skip ahead'];
@@ -116,6 +126,18 @@ async function playSandbox(tab) {
   await tab.waitForState(({screen}) => screen === 'menu');
 }
 
+/** A later visit has the row of stages below the Continue card. */
+async function continueFromHome(tab) {
+  await tab.page.tap('#field input');
+  await tab.page.keyboard.insertText('100');
+  await tapInTurn(tab, FIRST_LESSON.questions[0].button);
+  await tab.isAt('#1&step=watch');
+  await tab.page.evaluate(() => (location.hash = ''));
+  await tab.shows(/Topics +› System design › On call/);
+  await tapInTurn(tab, 'Continue');
+  await tab.waitForState(({address}) => address.startsWith('#1&step='));
+}
+
 async function visitTabs(tab) {
   for (const [name, wanted] of [['System design', 'briefs'], ['On call', 'calls'], ['Sandbox', 'sandbox'], ['Study group', 'meeting']]) {
     await tapInTurn(tab, 'Menu', name);
@@ -126,10 +148,12 @@ async function visitTabs(tab) {
 
 export default {
   'targets: home and its tabs': stage => walk(stage, '', FIRST_TOPIC, visitTabs),
+  'targets: home with its stages and Continue': stage => walk(stage, '#1&step=guess', FIRST_LESSON.questions[0].button, continueFromHome),
   'targets: a topic with its guess, fix and answer': stage => walk(stage, '', FIRST_TOPIC, playTopic),
   'targets: the answers of the other topics': stage => walk(stage, '', FIRST_TOPIC, visitAnswers),
   'targets: a lesson\'s guess': stage => walk(stage, '#1&step=guess', FIRST_LESSON.questions[0].button, playLesson),
   'targets: a level with its changes and tests': stage => walk(stage, '#list=briefs', 'Start designing', playLevel),
+  'targets: the last level with its list of tests': stage => walk(stage, LAST_LEVEL, '6/6', playLastLevel),
   'targets: an incident with its question': stage => walk(stage, '#list=on-call', 'On call', playIncident),
   'targets: the sandbox': stage => walk(stage, '#spring-chat', 'Redis replica', playSandbox),
 };
