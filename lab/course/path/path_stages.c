@@ -91,9 +91,13 @@ struct path_step_info path_describe_stage_step(const struct model *model, uint32
     if (!topic)
         return path_describe_step(model, step, language);
 
-    return (struct path_step_info){.title = topic->name.in[language],
-                                   .is_done =
-                                       path_count_done(model, topic) == topic->required_count};
+    struct path_step_info info = {.title = topic->name.in[language]};
+    info.is_done = path_count_done(model, topic) == topic->required_count;
+    for (int i = 0; i < topic->step_count && !info.is_done; i++) {
+        const struct path_step_info part = path_describe_step(model, topic->steps[i], language);
+        info.is_started |= part.is_started || part.is_done;
+    }
+    return info;
 }
 
 int path_count_stage_done(const struct model *model, enum path_stage stage)

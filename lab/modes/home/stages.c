@@ -21,9 +21,11 @@ static void stages_append_dots(struct text *to, const struct model *model, enum 
     }
 
     for (int i = 0; i < list.count; i++) {
-        if (path_describe_stage_step(model, list.steps[i], LANGUAGE_EN).is_done)
+        const struct path_step_info info =
+            path_describe_stage_step(model, list.steps[i], LANGUAGE_EN);
+        if (info.is_done)
             text_add(to, UI_GOOD("●"));
-        else if (i == current)
+        else if (i == current || info.is_started)
             text_add(to, UI_SPAN("D", "●"));
         else
             text_add(to, UI_LINE("○"));

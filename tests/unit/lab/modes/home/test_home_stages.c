@@ -35,6 +35,10 @@ static void the_stages_appear_after_the_first_step(void **state)
     assert_shows(lab, "Topics ●○○○○○○   ›   System design ○○○○○○   ›   On call ○○○○○○");
     assert_shows(lab, "Topics   d System design   c On call   s Sandbox   g Study group");
     assert_hides(lab, "compose");
+
+    /* A started topic keeps its mark while the learner is in another stage. */
+    press_keys(lab, "c" KEYS_ENTER KEYS_ESCAPE KEYS_ESCAPE);
+    assert_shows(lab, "Topics ●○○○○○○   ›   System design ○○○○○○   ›   On call ●○○○○○");
     kill_program(lab);
     place_remove(&place);
 }
@@ -44,7 +48,7 @@ static void released_progress_continues_at_its_level(void **state)
     (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
-    assert_shows(lab, "Topics ●●●●○○○   ›   System design ●●●●○○   ›   On call ●○○○○○");
+    assert_shows(lab, "Topics ●●●●○○○   ›   System design ●●●●○○   ›   On call ●●○○○○");
     assert_shows(lab, "level 4 of 6");
     assert_shows(lab, "Level 3  ✓");
     assert_hides(lab, "with hints");
