@@ -1,5 +1,6 @@
 /* Draws the bottom rows of a screen: the message, the prompt and the line of key hints. */
 #include "lab/app/input/dispatch.h"
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/chrome.h"
 
 #include <string.h>
@@ -164,15 +165,33 @@ static void clear_rows(struct canvas *canvas, int top, int end)
     canvas_fill(canvas, top, 0, end - top, canvas->columns, STYLE_BASE);
 }
 
+/* Returns the row after a message, which must not cover the main buttons. Where they have no
+ * padding, a single line takes the place of the key line. */
+static int chrome_find_message_end(const struct canvas *canvas, int column, int message_rows,
+                                   bool has_prompt)
+{
+    if (canvas->phone && has_prompt)
+        return canvas->rows - 3;
+    if (canvas->phone)
+        return phone_buttons_top(canvas, column, message_rows);
+
+    const struct rect buttons = button_row_get_area(canvas);
+    const int label_row = buttons.row + buttons.rows / 2, end = canvas->rows - 1;
+    if (has_prompt || end - message_rows > label_row ||
+        canvas_spot_at(canvas, label_row, buttons.column).kind != SPOT_KEY)
+        return end;
+    if (message_rows == 1)
+        return canvas->rows;
+    return buttons.row;
+}
+
 void chrome_foot(const struct model *model, struct canvas *canvas)
 {
     struct rect body = page_body(canvas);
     const char *message = model->message[0] ? model->message : model->stale;
     bool prompt = model->asking && model_place(model)->stands == FIELD_IN_PROMPT;
     int rows = ui_min(ui_paragraph_rows(body.columns - 3, message), canvas->rows / 2);
-    int end = !canvas->phone ? canvas->rows - 1
-              : prompt       ? canvas->rows - 3
-                             : phone_buttons_top(canvas, body.column, rows);
+    int end = chrome_find_message_end(canvas, body.column, rows, prompt);
     struct rect area = {end - prompt - rows, body.column, rows, body.columns};
     if (rows || prompt)
         clear_rows(canvas, area.row, canvas->phone && prompt ? canvas->rows : end);
@@ -186,8 +205,8 @@ void chrome_foot(const struct model *model, struct canvas *canvas)
                       false);
         chrome_prompt(model, canvas, end - 1, body.column + 1);
     }
-    if (!canvas->phone)
+    if (!canvas->phone && end < canvas->rows)
         draw_keys(model, canvas, body);
-    else if (prompt)
+    else if (canvas->phone && prompt)
         draw_prompt_buttons(model, canvas, body);
 }

@@ -281,6 +281,20 @@ static void check_main_button(struct lab *lab)
         report_fault(lab, "has its main button elsewhere", "");
 }
 
+static void check_button_beside_message(struct lab *lab)
+{
+    /* A prompt is directly above the buttons, so a message takes their place there. */
+    if (lab->model.asking || strcmp(lab->model.screen->name, "phone") == 0)
+        return;
+
+    for (int length = 20; length <= 140; length += 120) {
+        model_tell(&lab->model, "%0*d", length, 0);
+        check_main_button(lab);
+    }
+    lab->model.message[0] = 0;
+    view_render(&lab->model, &lab->canvas);
+}
+
 static void check_help(struct lab *lab)
 {
     const struct canvas *canvas = &lab->canvas;
@@ -312,6 +326,8 @@ static void check_scene(struct lab *lab, const struct scene *scene)
         view_render(&lab->model, &lab->canvas);
         if (scene->button == BUTTON_IN_ROW)
             check_main_button(lab);
+        if (scene->button == BUTTON_IN_ROW)
+            check_button_beside_message(lab);
         if (!lab->canvas.phone) {
             check_key_line(lab);
             check_key_names(lab);
