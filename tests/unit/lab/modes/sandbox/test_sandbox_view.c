@@ -227,7 +227,9 @@ static void escape_returns_to_the_row_of_the_list(void **state)
     page_click_on(lab, "Isolation anomaly: write skew");
     assert_shows(lab, "write-skew.lab");
     press(lab, KEY_CODE_ESCAPE);
-    assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
+    assert_shows(lab, "/ write-skew");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
     close_lab(lab);
 }
 
