@@ -86,11 +86,11 @@ void address_report_unused(struct model *model, const struct address *address)
     model_tell(model, "%s", notice);
 }
 
-void address_print_unused(const struct address *address, enum language language)
+void address_print_unused(const struct address *address, unsigned used_keys, enum language language)
 {
     char notice[LINE_BYTES] = "";
     if (address)
-        address_append_unused(&TEXT(notice), address, ADDRESS_NAME, language);
+        address_append_unused(&TEXT(notice), address, used_keys, language);
     if (notice[0])
         printf("%s\n", notice);
 }

@@ -13,8 +13,8 @@ void address_warn_version_mismatch(struct model *model, const struct address *ad
 void address_mark_used(struct model *model, unsigned keys);
 /* Adds a notice about all other parts to the message, and forgets the marks. */
 void address_report_unused(struct model *model, const struct address *address);
-/* Prints that notice for a mode that replaces the lab under --plain, and uses only the name.
- * `address` may be NULL. */
-void address_print_unused(const struct address *address, enum language language);
+/* Prints that notice for a mode that replaces the lab under --plain. `address` may be NULL. */
+void address_print_unused(const struct address *address, unsigned used_keys,
+                          enum language language);
 
 #endif

@@ -48,7 +48,7 @@ static int brief_mode_run_plain(const struct mode_target *target, const struct l
     }
 
     char *arguments[] = {"brief", (char *)target->path, NULL};
-    address_print_unused(target->address, launcher->options.language);
+    address_print_unused(target->address, ADDRESS_NAME, launcher->options.language);
     return brief_command(2, arguments, launcher);
 }
 

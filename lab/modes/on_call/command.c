@@ -35,14 +35,36 @@ static bool open_requested_incident(struct model *model, const void *name)
     return on_call_open(model, name);
 }
 
+int on_call_play_plain(const char *name, uint64_t seed, enum language language)
+{
+    char why[1024];
+    struct text text = TEXT(why);
+    struct error error;
+    struct incident *incident = oncall_find(name, language, &text);
+    if (!incident) {
+        fprintf(stderr, "outage: %s\n", why);
+        return STATUS_WRONG;
+    }
+
+    const struct oncall_options options = {.language = language, .seed = seed};
+    struct oncall *oncall = oncall_open(incident, &options, &error);
+    if (!oncall) {
+        batch_error(name, NULL, &error, language);
+        return STATUS_WRONG;
+    }
+
+    const struct plain_player player = {language, progress_open(NULL, wall_ms()), wall_ms};
+    int status = plain_on_call_run(oncall, &player);
+    oncall_close(oncall);
+    progress_close(player.progress);
+    return batch_flush(status, language);
+}
+
 int on_call_command(int argc, char **argv, const struct launcher *launcher)
 {
     struct lab_options screen = launcher_get_options(launcher);
     const enum language language = screen.language;
     const char *name = NULL;
-    char why[1024];
-    struct text text = TEXT(why);
-    struct error error;
     for (int i = 1; i < argc; i++)
         if (name || argv[i][0] == '-')
             return batch_usage(argv[i], "on-call", language);
@@ -59,20 +81,5 @@ int on_call_command(int argc, char **argv, const struct launcher *launcher)
         screen.request = name;
         return launcher->run(&screen);
     }
-    struct incident *incident = oncall_find(name, language, &text);
-    if (!incident) {
-        fprintf(stderr, "outage: %s\n", why);
-        return STATUS_WRONG;
-    }
-    const struct oncall_options options = {.language = language};
-    struct oncall *oncall = oncall_open(incident, &options, &error);
-    if (!oncall) {
-        batch_error(name, NULL, &error, language);
-        return STATUS_WRONG;
-    }
-    const struct plain_player player = {language, progress_open(NULL, wall_ms()), wall_ms};
-    int status = plain_on_call_run(oncall, &player);
-    oncall_close(oncall);
-    progress_close(player.progress);
-    return batch_flush(status, language);
+    return on_call_play_plain(name, 0, language);
 }

@@ -36,9 +36,12 @@ static bool on_call_mode_open(struct model *model, const struct mode_target *tar
 
 static int on_call_mode_run_plain(const struct mode_target *target, const struct launcher *launcher)
 {
-    char *arguments[] = {"on-call", (char *)target->path, NULL};
-    address_print_unused(target->address, launcher->options.language);
-    return on_call_command(2, arguments, launcher);
+    const enum language language = launcher->options.language;
+    if (!target->address)
+        return on_call_play_plain(target->path, 0, language);
+
+    address_print_unused(target->address, ADDRESS_NAME | ADDRESS_SEED, language);
+    return on_call_play_plain(target->path, target->address->seed, language);
 }
 
 static bool on_call_mode_is_shown(const struct model *model)

@@ -8,5 +8,7 @@ extern const struct mode on_call_mode;
 
 /* Plays an incident. Without a name, lists the incidents. */
 int on_call_command(int argc, char **argv, const struct launcher *launcher);
+/* Plays an advanced incident with --plain. A seed of 0 selects the incident's own. */
+int on_call_play_plain(const char *name, uint64_t seed, enum language language);
 
 #endif

@@ -33,7 +33,7 @@ static int drill_mode_run_plain(const struct mode_target *target, const struct l
     /* A drill stores a pass only if it is opened by its name. */
     const char *name = target->address ? target->address->name : target->name;
     char *arguments[] = {"drill", (char *)name, NULL};
-    address_print_unused(target->address, launcher->options.language);
+    address_print_unused(target->address, ADDRESS_NAME, launcher->options.language);
     return drill_command(2, arguments, launcher);
 }
 

@@ -62,10 +62,28 @@ static void plain_mode_opens_a_level_and_reports_the_rest(void **state)
     place_remove(&place);
 }
 
+static void plain_mode_gives_an_incident_the_seed_of_its_link(void **state)
+{
+    (void)state;
+    static const char *const links[] = {"#01-error-pages", "#01-error-pages&seed=7"};
+    static char outputs[2][32768];
+    struct where place = place_make();
+
+    for (size_t i = 0; i < 2; i++) {
+        char arguments[LINE_BYTES] = "";
+        text_printf(&TEXT(arguments), "--lang en --plain '%s' </dev/null", links[i]);
+        place_outage(&place, arguments, outputs[i], sizeof outputs[i]);
+        assert_null(strstr(outputs[i], UNUSED));
+    }
+    assert_string_not_equal(outputs[0], outputs[1]);
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_screen_reports_what_it_did_not_use),
-        cmocka_unit_test(plain_mode_opens_a_level_and_reports_the_rest)};
+        cmocka_unit_test(plain_mode_opens_a_level_and_reports_the_rest),
+        cmocka_unit_test(plain_mode_gives_an_incident_the_seed_of_its_link)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
