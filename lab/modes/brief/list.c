@@ -12,6 +12,7 @@
 #include "lab/app/view/phone_controls.h"
 #include "lab/course/path/lesson_list.h"
 #include "lab/course/path/path.h"
+#include "lab/course/path/path_position.h"
 #include "lab/modes/brief/state.h"
 
 enum { REQUIREMENT_COLUMNS = 44 };
@@ -283,8 +284,8 @@ static void open_list(struct model *model, uint64_t item)
 static void open_chosen(struct model *model)
 {
     const struct briefs *briefs = briefs_of(model);
-    if (briefs->count)
-        design_screen_open(model, briefs->entries[briefs->cursor].folder);
+    if (briefs->count && design_screen_open(model, briefs->entries[briefs->cursor].folder))
+        screen_enter(model, PATH_POSITION_SCREEN, PATH_BRIEF_STEP);
 }
 
 static bool select_number(struct model *model, const struct key *key)
