@@ -78,7 +78,7 @@ static void check_summary(struct lab *lab)
         page_wait(lab, FRAME_NS);
         const char *summary = drill_get_summary(view->drill);
         assert_true(summary[0] != 0);
-        for (const char *at = summary; at; at = strchr(at + 1, '\n')) {
+        for (const char *at = summary; at; at = strchr(at, '\n')) {
             at += *at == '\n';
             text_add_bytes(&TEXT_CLEARED(start), at, (size_t)ui_min((int)strcspn(at, "#\n"), 9));
             assert_shows(lab, start);
