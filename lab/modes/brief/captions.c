@@ -120,7 +120,7 @@ static const char *design_describe_verdict(struct frame_context *frame)
         return frame_context_print(frame, UI_BAD_BOLD("×") " " UI_STRONG("%s"),
                                    design_describe_excess(frame));
     return tr(language, UI_GOOD_BOLD("✓ Your design passes."),
-              UI_GOOD_BOLD("✓ 설계가 통과했습니다."));
+              UI_GOOD_BOLD("✓ 모든 테스트를 통과했습니다."));
 }
 
 /* Returns the sentence below the verdict, or "". */
@@ -167,10 +167,9 @@ static const char *design_write_run_caption(struct frame_context *frame)
     for (uint32_t i = 0; i < attempt->report->test_count; i++)
         done += attempt->report->tests[i].done;
     if (!attempt->is_decided || !attempt_get_test(attempt)->done)
-        detail = frame_context_print(frame,
-                                     tr(frame->model->language, "Running the tests: %u of %u done",
-                                        "테스트 실행 중: %u/%u 완료"),
-                                     done, attempt->report->test_count);
+        detail = frame_context_print(
+            frame, tr(frame->model->language, "Running the tests: %u%%", "테스트 실행 중: %u%%"),
+            100 * done / attempt->report->test_count);
 
     const char *headline =
         is_paused_early ? design_describe_system(frame) : design_state_goal(frame);

@@ -18,7 +18,7 @@ void changes_append_heading(struct text *to, const struct model *model)
         text_printf(to, tr(model->language, "Choose up to %u changes", "최대 %u개를 선택하세요"),
                     levels_get(design->brief, levels->level)->max_changes);
     else
-        text_printf(to, tr(model->language, "Changes of level %u", "레벨 %u의 변경"),
+        text_printf(to, tr(model->language, "Changes of level %u", "레벨 %u의 변경 사항"),
                     levels->listed_level);
 }
 
@@ -32,7 +32,7 @@ void changes_append_price(struct text *to, const struct model *model, uint32_t r
     }
 
     if (design->levels.shared_rows >> row & 1)
-        text_add(to, tr(model->language, "shared ", "공용 "));
+        text_add(to, tr(model->language, "same host ", "같은 호스트 "));
     text_add_char(to, price > 0 ? '+' : '-');
     brief_money_add(to, design->brief, (uint64_t)(price > 0 ? price : -price), model->language);
 }

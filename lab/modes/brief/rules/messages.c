@@ -313,7 +313,7 @@ static const struct subject *subject_of(const struct brief_requirement *requirem
 static void append_recovery(struct text *to, uint64_t recovery_ns, enum language language)
 {
     if (recovery_ns == TIME_NEVER)
-        text_add(to, tr(language, "never", "끝내 안 됨"));
+        text_add(to, tr(language, "never", "달성 못 함"));
     else
         text_printf(to, tr(language, "%u s", "%u초"), (unsigned)(recovery_ns / SECOND_NS));
 }
