@@ -1,5 +1,5 @@
 /*
- * The subcommands that list or open the lab's content. lab/main/main.c has the table of all subcommands.
+ * The subcommands that list or open the lab's content. main.c has the table of all subcommands.
  */
 #ifndef LAB_MAIN_SUBCOMMANDS_H
 #define LAB_MAIN_SUBCOMMANDS_H

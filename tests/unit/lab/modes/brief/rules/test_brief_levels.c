@@ -193,8 +193,7 @@ static void a_design_without_the_host_fails_and_says_why(void **state)
     char reason[256] = "";
     assert_false(evaluate(brief, AOF));
     brief_finding_add(&TEXT(reason), brief, &result, 0, LANGUAGE_EN);
-    assert_string_equal(reason,
-                        "This test needs a host that runs other, but the design has none.");
+    assert_string_equal(reason, "This test needs a host that runs other, but the design has none.");
     brief_close(brief);
 }
 
