@@ -19,7 +19,7 @@
     question: "What do we gain by reusing HTTP connections?"
     conclusion: "Every new HTTPS connection over TCP spends at least two round trips on handshakes, so reuse saves that time on each later request, and saves ports too."
     fix: "Share one client and its connection pool, such as a single `WebClient`, instead of creating a pool for each call."
-    words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead, new connection for every request, benefit of keep-alive, why use keep-alive, connectionless, first call slow and later ones fast, first call to an external API"
+    words: "connection reuse, web server closes after each response, wait for the next request, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead, new connection for every request, benefit of keep-alive, why use keep-alive, connectionless, first call slow and later ones fast, first call to an external API"
   ko:
     question: "HTTP 커넥션을 재사용하면 무엇이 좋아지나요?"
     conclusion: "새 HTTPS 커넥션은 TCP와 TLS 핸드셰이크에 왕복 2번 이상을 쓰므로, 재사용하면 이후 요청마다 그 시간을 줄이고 포트도 아낍니다."

@@ -1,5 +1,4 @@
-/* Opens an incident (rules/play/on_call.h), runs its clock, and follows its stages.
- */
+/* Opens an incident (rules/play/on_call.h), runs its clock, and follows its stages. */
 #ifndef LAB_MODES_ON_CALL_ADVANCED_ON_CALL_H
 #define LAB_MODES_ON_CALL_ADVANCED_ON_CALL_H
 
