@@ -109,8 +109,9 @@ export default {
     await tapWords(tab, 'Undo');
     await until(async () => !(await tab.text()).includes('appendonlydir'), () => tab.text());
     await tapMainButtonUntil(tab, 'See the checklist');
-    await waitForWords(tab, 'CONFIG REWRITE');
-    await tapWords(tab, 'Check how Redis is installed');
+    await tab.shows(/The main commands[^]*CONFIG REWRITE/);
+    const {height} = await tapWords(tab, 'Check how Redis');
+    assert.ok(height >= 44, `a checklist has ${height} px`);
     await waitForWords(tab, 'read its state');
     await tapWords(tab, 'Copy');
     await until(async () => /^redis-cli INFO server persistence\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
