@@ -32,7 +32,7 @@ void changes_append_price(struct text *to, const struct model *model, uint32_t r
     }
 
     if (design->levels.shared_rows >> row & 1)
-        text_add(to, tr(model->language, "same host ", "같은 호스트 "));
+        text_add(to, tr(model->language, "together ", "합쳐서 "));
     text_add_char(to, price > 0 ? '+' : '-');
     brief_money_add(to, design->brief, (uint64_t)(price > 0 ? price : -price), model->language);
 }
