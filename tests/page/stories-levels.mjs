@@ -33,7 +33,7 @@ export default {
     await runDesign(tab, 'nothing has');
     await tapWords(tab, 'Change the design');
     await tapWords(tab, 'Restart containers');
-    await tapWords(tab, 'Turn on the AOF, fsync');
+    await tapWords(tab, 'fsync always');
     await tab.isAt('#grow-a-chat&level=2&changes=sockets,threads,always,autostart');
     await runDesign(tab, 'Your design passes');
     await tapWords(tab, 'Review the design');
