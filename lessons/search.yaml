@@ -320,6 +320,7 @@
 - term: live location|real-time location|location tracking|실시간 위치|위치 추적
 - term: polling|long polling|SSE|server-sent events|폴링|롱 폴링
   pages: mode interval
+- term: connection server|WebSocket gateway|커넥션 서버|연결 서버
 - term: connection|커넥션|연결
   pages: connections
 

@@ -3,7 +3,8 @@
     8 GB of data, large dataset, millions of keys, how much RAM, fork, memory needed, headroom, maxmemory,
     Redis sizing, instance size, provision, disk space, file size, how long does a Redis restart take, restart time,
     startup time, slow to start, boot, LOADING, how long to load, how big a machine, keep in RAM,
-    load again after a reboot, data grows, estimate, cost of appendfsync always, fsync overhead
+    load again after a reboot, data grows, estimate, cost of appendfsync always, fsync overhead,
+    what fsync always costs
   ko: >-
     8GB 데이터, 기가, 대용량, 천만 키, 로딩 시간, 기동 시간, 레디스 재시작 얼마나 걸려요, 걸리나요, 오래 걸림, 뜨는 데,
     메모리 얼마나 필요, 여유, 포크, Redis 용량 산정, 사이징, 인스턴스 크기, 디스크 용량, 파일 크기, 다시 읽는 시간,
