@@ -57,7 +57,7 @@ static void the_coupon_lesson_can_be_fixed_with_keys_alone(void **state)
     press_times(lab, KEY_CODE_UP, 2);
     type(lab, "e");
     assert_fits_everywhere(lab);
-    type(lab, "1");
+    run_option(lab, 1);
     press(lab, KEY_CODE_ENTER);
     assert_row(lab, "Your edit: changed = update", "✓");
     close_lab(lab);
@@ -77,7 +77,7 @@ static void fix_shows_the_resulting_code_and_its_locks(void **state)
     (void)state;
     assert_shows(lab, "│ ┃ unlock coupon");
     assert_shows(lab, "╰   commit"); /* The lock ends too early. */
-    type(lab, "1");
+    run_option(lab, 1);
     assert_hides(lab, "edit issue");
     assert_shows(lab, "╭   begin");
     assert_shows(lab, "│ ┃ n = select coupons 1 for update");
@@ -92,7 +92,7 @@ static void fix_compares_each_line_with_its_own_count(void **state)
 {
     struct lab *lab = open_fix(STALE_CACHE_LESSON, 120, 40);
     (void)state;
-    type(lab, "1");
+    run_option(lab, 1);
     assert_row(lab, "price = get cache", "→");
     assert_row(lab, "price = select", "  2 stale reads");
     close_lab(lab);
@@ -103,7 +103,7 @@ static void fix_drops_the_notes_of_a_removed_lock(void **state)
     struct lab *lab = open_fix(REDIS_LOCK_LESSON, 120, 40);
     (void)state;
     assert_shows(lab, "┃ holds the lock");
-    type(lab, "2");
+    run_option(lab, 2);
     assert_shows(lab, "┃ row lock");
     assert_hides(lab, "lock overlaps");
     close_lab(lab);
@@ -113,7 +113,7 @@ static void fix_counts_duplicate_events_once(void **state)
 {
     struct lab *lab = open_fix(OUTBOX_LESSON, 120, 40);
     (void)state;
-    type(lab, "1");
+    run_option(lab, 1);
     assert_row(lab, "insert emails key", " duplicates");
     assert_hides(lab, " duplicates ─");
     close_lab(lab);

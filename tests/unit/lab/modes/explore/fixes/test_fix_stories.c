@@ -44,7 +44,7 @@ static void play_story(void **name)
     type(lab, "F");
     press_main_button(lab, "Skip to the result");
     press_main_button(lab, "Fix it now");
-    assert_shows(lab, "choose a fix");
+    assert_shows(lab, "select a fix");
     assert_false(shows(lab, "✓ back in") || shows(lab, "! back in"));
     for (int i = 0; i < EXPERIMENT_RESPONSES; i++)
         press(lab, KEY_CODE_DOWN);

@@ -355,7 +355,7 @@ static void a_connection_limit_is_lifted_with_one_enter(void **state)
         const struct look *look = &lab->model.look;
         type(lab, "m");
         assert_in_range(limit_of(lab), 96, 100);
-        assert_shows(lab, tr(language, "Utilization of connections", "부하별 연결 수 사용률"));
+        assert_shows(lab, tr(language, "Utilization of connections", "부하별 커넥션 수 사용률"));
         assert_shows(lab, "30%"); /* The first run is below what the status bar would list. */
         assert_shows(lab, tr(language, "unlimited on chat", "unlimited"));
         assert_fits_all_sizes(lab);
