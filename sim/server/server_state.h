@@ -77,6 +77,7 @@ struct channel {
     struct deflate_streams deflate;
     uint64_t heartbeat_ns; /* The interval that its STOMP session has negotiated, or 0. */
     uint64_t written_ns;   /* When the last delivery was written. */
+    uint64_t handled_ns;   /* When an inbound thread last took one of its STOMP frames. */
 };
 
 /* What a WebSocket is told of: pushed when it moves. */

@@ -75,6 +75,8 @@ static void start_inbound(struct world *world, uint32_t id)
     const uint32_t job = job_pop(world, server, &server->stomp.inbound.waiting);
     struct job *frame = job_at(world, server, job);
     release_heap(server, frame, MESSAGE_OVERHEAD_BYTES + frame->body);
+    if (frame->type != WS_PONG) /* A pong never reaches the broker. */
+        channel_at(world, server, frame->channel)->handled_ns = world->now_ns;
     frame->thread = THREAD_INBOUND;
     server->stomp.inbound.taken++;
     acquire_thread(world, &server->stomp.inbound);

@@ -2,7 +2,8 @@
  * The heartbeats of Spring's simple broker (SimpleBrokerMessageHandler.HeartbeatTask).
  *
  * One task visits all sessions once per interval. It writes only to a session that has received no
- * message for a whole interval, and closes one that has sent nothing for three.
+ * message for a whole interval, and closes one that has sent nothing for three. The broker sees a
+ * frame only after the inbound queue, so blocked handlers make healthy clients look silent.
  */
 #include "sim/engine/minmax.h"
 #include "sim/server/server_state.h"
@@ -25,7 +26,7 @@ uint64_t stomp_heartbeat_negotiate(struct world *world, uint32_t id, uint32_t ch
 
     struct channel *session = channel_at(world, server, channel);
     session->heartbeat_ns = max_u64(client_ns, server_ns);
-    session->written_ns = world->now_ns;
+    session->written_ns = session->handled_ns = world->now_ns;
     return session->heartbeat_ns;
 }
 
@@ -51,7 +52,7 @@ static void stomp_heartbeat_visit(struct world *world, uint32_t id, uint32_t cha
     if (session->heartbeat_ns == 0)
         return;
 
-    if (world->now_ns - session->heard_ns > STOMP_HEARTBEAT_MULTIPLIER * session->heartbeat_ns) {
+    if (world->now_ns - session->handled_ns > STOMP_HEARTBEAT_MULTIPLIER * session->heartbeat_ns) {
         trace(world, id, TRACE_HEARTBEAT_LOST, socket_peer(world, session->socket, id),
               session->member);
         channel_close(world, id, channel);
