@@ -10,6 +10,10 @@
  * request, and Node keeps a busy connection open after its response until the idle timeout. Tomcat
  * 10.1 keeps idle connections until no request is in progress, and closes one that sends a request
  * in the meantime without responding (ws.shutdown).
+ *
+ * Reactor Netty counts a WebSocket as a request, so WebFlux serves it until the timeout. Tomcat
+ * does not, and closes it with the other connections. Spring then stops its Redis client, and waits
+ * for the STOMP messages that are running or queued (ws.shutdown.spring).
  */
 #include "sim/server/server_state.h"
 
@@ -97,10 +101,12 @@ static void close_for_shutdown(struct world *world, uint32_t id, uint32_t channe
     channel_close(world, id, channel);
 }
 
-/* Closes an idle connection, unless it has not sent a request yet or the stack is Tomcat. */
+/* Closes an idle connection, unless it has not sent a request yet or the stack keeps it. */
 static void close_idle(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *connection = channel_at(world, server_of(world, id), channel);
+    if ((connection->flags & CHANNEL_WS) != 0 && is_stack(world, id, STACK_WEBFLUX))
+        return;
     if (connection->socket != 0 && connection->jobs == 0 && connection->requests != 0 &&
         !is_tomcat(world, id))
         close_for_shutdown(world, id, channel);
@@ -117,21 +123,35 @@ bool lifetime_refuses(const struct world *world, uint32_t id, const struct chann
     return server_of(world, id)->draining != 0 && s->jobs == 0 && is_tomcat(world, id);
 }
 
-static bool start_draining(struct world *world, uint32_t id)
+bool lifetime_has_stopped_bus(const struct world *world, uint32_t id)
+{
+    if (server_of(world, id)->draining != DRAIN_HANDLERS)
+        return false;
+    const uint32_t bus = component_named(world, bus_names(world, id), 0);
+    return bus != 0 && (component_at(world, bus)->kind == KIND_STORE ||
+                        component_at(world, bus)->kind == KIND_SENTINEL);
+}
+
+static void lifetime_enter_phase(struct world *world, uint32_t id, enum drain_phase phase)
 {
     static const struct payload empty_payload;
     struct server *server = server_of(world, id);
+    world_cancel_timer(world, &server->life_event);
+    server->draining = (uint16_t)phase;
+    server->life_event = world_after(world, parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT), id,
+                                     SERVER_EVENT_LIFE, &empty_payload);
+}
+
+static bool start_draining(struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
     const struct component *component = component_at(world, id);
     if (!component->up || server->draining != 0 || server_stands(world, id) ||
         parameter_get(world, id, SERVER_SHUTDOWN) != SERVER_GRACEFUL)
         return false;
-    if (server->life_event != 0)
-        world_cancel(world, server->life_event);
-    server->draining = 1;
+    lifetime_enter_phase(world, id, DRAIN_REQUESTS);
     spring_log_shutdown(world, id, SHUTDOWN_BEGUN);
     server_update_scheduler(world, id);
-    server->life_event = world_after(world, parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT), id,
-                                     SERVER_EVENT_LIFE, &empty_payload);
     tcp_unlisten(world, id);
     quic_listen(world, id, false);
     for (uint32_t i = 1; i <= server->channels.used; i++)
@@ -153,20 +173,73 @@ void lifetime_end(struct world *world, uint32_t id)
         exit_server_process(world, id, 0);
 }
 
-void lifetime_settle(struct world *world, uint32_t id)
+static bool lifetime_has_http_requests(const struct world *world, const struct server *server)
+{
+    for (uint32_t i = 1; i <= server->jobs.used; i++) {
+        const struct job *job = job_at(world, server, i);
+        if (job->state != 0 &&
+            (channel_at(world, server, job->channel)->flags & (CHANNEL_WS | CHANNEL_BUS)) == 0)
+            return true;
+    }
+    return server->starter != 0;
+}
+
+static bool lifetime_has_stomp_messages(const struct server *server)
+{
+    return server->stomp.inbound.busy != 0 || server->stomp.inbound.waiting.count != 0;
+}
+
+static void lifetime_stop_tomcat(struct world *world, uint32_t id)
 {
     const struct server *server = server_of(world, id);
-    if (server->draining == 0 || !work_idle(world, id) || server->runs.count != 0)
-        return;
-    for (uint32_t i = 1; is_tomcat(world, id) && i <= server->channels.used; i++)
+    lifetime_enter_phase(world, id, DRAIN_HANDLERS);
+    for (uint32_t i = 1; i <= server->channels.used; i++)
         if (channel_at(world, server, i)->state != CHANNEL_FREE &&
             channel_at(world, server, i)->socket != 0)
             close_for_shutdown(world, id, i);
-    if (server->connections != 0)
+}
+
+static void lifetime_settle_tomcat(struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
+    if (server->draining == DRAIN_REQUESTS) {
+        if (lifetime_has_http_requests(world, server))
+            return;
+        spring_log_shutdown(world, id, SHUTDOWN_COMPLETE);
+        lifetime_stop_tomcat(world, id);
+    }
+
+    if (!lifetime_has_stomp_messages(server) && server->runs.count == 0)
+        exit_server_process(world, id, 0);
+}
+
+void lifetime_settle(struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
+    if (server->draining == DRAIN_NONE || server->aborts != 0)
         return;
 
-    spring_log_shutdown(world, id, SHUTDOWN_COMPLETE);
-    exit_server_process(world, id, 0);
+    if (is_tomcat(world, id)) {
+        lifetime_settle_tomcat(world, id);
+    } else if (server->connections == 0 && server->runs.count == 0 && work_idle(world, id)) {
+        spring_log_shutdown(world, id, SHUTDOWN_COMPLETE);
+        exit_server_process(world, id, 0);
+    }
+}
+
+static void lifetime_time_out_phase(struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
+    const bool has_messages = lifetime_has_stomp_messages(server);
+    if (server->draining == DRAIN_REQUESTS)
+        spring_log_shutdown(world, id, SHUTDOWN_ABORTED);
+    else if (has_messages)
+        spring_log_inbound_timeout(world, id);
+
+    if (server->draining == DRAIN_REQUESTS && has_messages)
+        lifetime_stop_tomcat(world, id);
+    else
+        exit_server_process(world, id, 0);
 }
 
 /* Exits the process after the current event. */
@@ -207,8 +280,7 @@ void lifetime_due(struct world *world, uint32_t id)
     } else if (component_at(world, id)->paused) {
         server->starts_late = 1;
     } else if (server->draining != 0) {
-        spring_log_shutdown(world, id, SHUTDOWN_ABORTED);
-        exit_server_process(world, id, 0);
+        lifetime_time_out_phase(world, id);
     } else if (app_is_failing(world, id)) {
         app_log_failure(world, id);
         exit_server_process(world, id, 1);

@@ -177,6 +177,13 @@ struct loop {
     uint32_t busy; /* a job has the loop */
 };
 
+/* The stages of a graceful shutdown. Each has its own shutdown_timeout. */
+enum drain_phase {
+    DRAIN_NONE,
+    DRAIN_REQUESTS, /* SIGTERM has arrived, and the requests in progress may finish. */
+    DRAIN_HANDLERS  /* Tomcat has closed its connections, and Spring waits for its executors. */
+};
+
 struct server {
     struct pools pools; /* These four come first, in this order (sim/route/shorthand.h). */
     struct calls calls;
@@ -245,7 +252,7 @@ struct server {
     uint64_t poller_woke_ns, poller_scanned_ns; /* Tomcat's check for idle connections */
     event_id life_event;  /* lifetime.c: it has started, or its time to end is over */
     uint16_t ready;       /* It has started to listen. */
-    uint16_t draining;    /* 1: SIGTERM came, and it finishes what it has */
+    uint16_t draining;    /* enum drain_phase */
     uint32_t starts_late; /* 1: life_event fired while it was paused */
     uint64_t aborts;      /* life_event is its end, with this status; 0 not */
 
@@ -368,6 +375,8 @@ void lifetime_leave(struct world *world, uint32_t id, uint32_t channel);
 bool lifetime_refuses(const struct world *world, uint32_t id, const struct channel *s);
 /* Does a connection stay open behind its answer? */
 bool lifetime_keeps(const struct world *world, uint32_t id);
+/* Returns true if the shutdown has stopped the Redis client that publishes to the bus. */
+bool lifetime_has_stopped_bus(const struct world *world, uint32_t id);
 void lifetime_settle(struct world *world, uint32_t id);
 
 /* --- walls.c: which wall was hit -------------------------------------------------------------- */

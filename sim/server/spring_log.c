@@ -77,3 +77,11 @@ void spring_log_shutdown(struct world *world, uint32_t id, enum spring_shutdown 
         spring_log(world, id, SEVERITY_INFO, "o.s.b.w.embedded.netty.GracefulShutdown", "%s",
                    messages[stage]);
 }
+
+void spring_log_inbound_timeout(struct world *world, uint32_t id)
+{
+    spring_log(world, id, SEVERITY_INFO, "o.s.c.support.DefaultLifecycleProcessor",
+               "Shutdown phase 0 ends with 1 bean still running after timeout of %llums: "
+               "[clientInboundChannelExecutor]",
+               (unsigned long long)(parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT) / MS_NS));
+}

@@ -16,5 +16,7 @@ void spring_append_class_name(struct text *text, const char *name);
 void spring_log_started(struct world *world, uint32_t id);
 enum spring_shutdown { SHUTDOWN_BEGUN, SHUTDOWN_COMPLETE, SHUTDOWN_ABORTED };
 void spring_log_shutdown(struct world *world, uint32_t id, enum spring_shutdown stage);
+/* Logs that STOMP handlers were still running when the shutdown's timeout expired. */
+void spring_log_inbound_timeout(struct world *world, uint32_t id);
 
 #endif

@@ -193,6 +193,17 @@ static inline void job_work(struct world *world, uint32_t id, uint32_t job)
         cpu_run(world, id, cost_ns, SERVER_EVENT_WORKED, &payload);
 }
 
+COLD static void job_publish(struct world *world, uint32_t id, uint32_t job)
+{
+    if (lifetime_has_stopped_bus(world, id)) {
+        job_at(world, server_of(world, id), job)->stage = STAGE_BUS;
+        job_finish(world, id, job, 500);
+        return;
+    }
+    bus_publish_job(world, id, job);
+    work_away(world, id, job);
+}
+
 /* What it waited for is there: who the visitor is, what its call brings, or that the bus has its
  * message. */
 static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t status)
@@ -214,8 +225,7 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
         job_work(world, id, job);
     } else if (j->post != 0 && j->stage == STAGE_NONE && status == 200 &&
                server_of(world, id)->usual.publishes) {
-        bus_publish_job(world, id, job);
-        work_away(world, id, job);
+        job_publish(world, id, job);
     } else if (server_of(world, id)->usual.sessions && status == 200 &&
                sessions_must_save(world, id, j)) {
         sessions_save(world, id, job);
