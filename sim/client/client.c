@@ -224,6 +224,12 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
     case CLIENT_EVENT_RESEND:
         recovery_timeout(world, id, event->payload.u32[0]);
         break;
+    case CLIENT_EVENT_CATCH_UP:
+        recovery_poll(world, id, event->payload.u32[0]);
+        break;
+    case CLIENT_EVENT_ACKED:
+        recovery_show_acknowledged(world, id, event->payload.u32[0]);
+        break;
     case CLIENT_EVENT_HEARTBEAT:
         client_heartbeat_on_timer(world, id, event->payload.u32[0]);
         break;

@@ -98,6 +98,11 @@ enum client_parameter {
     CLIENT_LONG_CHAT,
     CLIENT_HEARTBEAT,
     CLIENT_CLOSE_WAIT,
+    CLIENT_RESEND_DELAY,
+    CLIENT_RESEND_DELAY_MAX,
+    CLIENT_RESEND_JITTER,
+    CLIENT_CATCH_UP_INTERVAL,
+    CLIENT_CATCH_UP_ON_ACK,
     CLIENT_PARAMETERS
 };
 
@@ -278,7 +283,9 @@ enum client_event {
     CLIENT_EVENT_CURE,
     CLIENT_EVENT_RESEND, /* u32[0] is the member's number. */
     CLIENT_EVENT_EVICTION,
-    CLIENT_EVENT_HEARTBEAT /* u32[0] is the member's number. */
+    CLIENT_EVENT_HEARTBEAT, /* u32[0] is the member's number, as in the next two. */
+    CLIENT_EVENT_CATCH_UP,
+    CLIENT_EVENT_ACKED
 };
 
 static inline struct client *client_of(const struct world *world, uint32_t id)

@@ -295,6 +295,32 @@ const struct parameter client_parameters[] = {
          "retries. Chromium waits 60s, Node.js 30s, and discardWebsocketOnCommFailure 0s (op=ws)",
          "하트비트가 끊긴 뒤 재시도하기 전에 종료 핸드셰이크를 기다리는 시간. Chromium은 60s, "
          "Node.js는 30s, discardWebsocketOnCommFailure를 켜면 0s입니다(op=ws)"},
+    [CLIENT_RESEND_DELAY] =
+        {"resend_delay", UNIT_DURATION, 0, YEAR_NS, "timeout", "timeout=0", true,
+         "How long resend=yes waits for an acknowledgment before the first resend (op=ws)",
+         "resend=yes에서 첫 재전송 전에 ACK를 기다리는 시간(op=ws)"},
+    [CLIENT_RESEND_DELAY_MAX] =
+        {"resend_delay_max", UNIT_DURATION, 0, YEAR_NS, "off", "off=0", true,
+         "The wait doubles after each resend, up to this limit, and starts over on a new "
+         "connection. off keeps it constant (op=ws)",
+         "재전송할 때마다 대기 시간이 이 값까지 두 배로 늘어나고, 새 커넥션에서는 처음부터 "
+         "시작합니다. off이면 늘어나지 않습니다(op=ws)"},
+    [CLIENT_RESEND_JITTER] =
+        {"resend_jitter", UNIT_PERCENT, 0, 100 * PERCENT_ONE, "none", "none=0", true,
+         "Lengthens each wait for an acknowledgment by a random share of up to this much (op=ws)",
+         "ACK 대기 시간을 매번 이 비율 이내에서 무작위로 늘립니다(op=ws)"},
+    [CLIENT_CATCH_UP_INTERVAL] =
+        {"catch_up_interval", UNIT_DURATION, 0, YEAR_NS, "off", "off=0", true,
+         "With catch_up, also fetches at this interval, because nothing reveals a gap in a quiet "
+         "room. Turning it on affects new connections (op=ws)",
+         "catch_up을 쓸 때 이 간격으로도 조회합니다. 조용한 채팅방에서는 누락을 알 방법이 없기 "
+         "때문입니다. 새 커넥션부터 켜집니다(op=ws)"},
+    [CLIENT_CATCH_UP_ON_ACK] =
+        {"catch_up_on_ack", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "An acknowledgment contains the stored message and its ID. The sender shows that message, "
+         "and with catch_up=gap fetches any that the ID skips (op=ws)",
+         "ACK에 저장된 메시지와 ID가 담깁니다. 보낸 사용자는 그 메시지를 표시하고, "
+         "catch_up=gap이면 건너뛴 ID의 메시지를 조회합니다(op=ws)"},
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

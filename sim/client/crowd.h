@@ -136,6 +136,9 @@ void recovery_acknowledged(struct world *world, uint32_t id, uint32_t number,
                            const struct message *ack);
 void recovery_page(struct world *world, uint32_t id, uint32_t number, const struct message *page);
 void recovery_timeout(struct world *world, uint32_t id, uint32_t number);
+void recovery_poll(struct world *world, uint32_t id, uint32_t number);
+/* Shows the message of the last acknowledgment, and fetches the gap that it reveals. */
+void recovery_show_acknowledged(struct world *world, uint32_t id, uint32_t number);
 void recovery_freeze(struct world *world, uint32_t id);
 void recovery_thaw(struct world *world, uint32_t id);
 /* The process has ended, and its unacknowledged messages are lost with it. */

@@ -342,10 +342,11 @@ const struct parameter server_parameters[] = {
                         "the next message ID of its room",
                         "채팅 메시지를 저장하는 테이블. 키가 메시지의 id인 행은 그 채팅방의 다음 "
                         "메시지 ID를 받습니다"},
-    [SERVER_HISTORY_ROUTE] = {"history_route", UNIT_TEXT, 0, 0, "", NULL, true,
-                              "Route that runs for each catch-up request. If it fails, the "
-                              "connection is closed",
-                              "누락 메시지 조회 요청마다 실행할 라우트. 실패하면 연결을 끊습니다"},
+    [SERVER_HISTORY_ROUTE] =
+        {"history_route", UNIT_TEXT, 0, 0, "", NULL, true,
+         "Route that runs for each catch-up request. If it fails, "
+         "history_failure applies",
+         "누락 메시지 조회 요청마다 실행할 라우트. 실패하면 history_failure를 따릅니다"},
     IDLE_PARAMETER_ROWS(SERVER_HTTP_POOL),
     [SERVER_ACTUATOR_PORT] =
         {"actuator_port", UNIT_CHOICE, 0, 0, "own", "own|shared", false,
@@ -443,6 +444,19 @@ const struct parameter server_parameters[] = {
          "and the collector at each start. It needs config-file",
          "systemd 환경 파일의 경로. 시작할 때마다 JAVA_OPTS로 힙과 가비지 "
          "컬렉터를 정합니다. config-file이 필요합니다"},
+    [SERVER_ACK_AFTER] =
+        {"ack_after", UNIT_CHOICE, 0, 0, "route", "route|publish", true,
+         "When a stored message is acknowledged. route: as soon as its route has ended; publish: "
+         "after the publish to the bus has succeeded or failed",
+         "저장된 메시지의 ACK를 보내는 시점. route는 라우트가 끝난 직후, publish는 버스 발행이 "
+         "성공하거나 실패한 뒤입니다"},
+    [SERVER_HISTORY_FAILURE] =
+        {"history_failure", UNIT_CHOICE, 0, 0, "close", "close|reply", true,
+         "What follows when history_route fails. close: the WebSocket is closed; reply: the client "
+         "gets an error and stays connected, as if it had fetched over HTTP",
+         "history_route가 실패했을 때의 동작. close는 WebSocket을 닫고, reply는 HTTP로 조회할 "
+         "때처럼 "
+         "연결을 유지한 채 에러를 반환합니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

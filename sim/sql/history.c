@@ -245,6 +245,14 @@ void history_broadcast(struct world *world, uint32_t host_key, uint64_t number)
         transmission->id = id;
 }
 
+uint32_t history_broadcast_id(const struct world *world, uint32_t host_key, uint64_t number)
+{
+    const struct history_transmission *found = history_transmission_find(world, host_key, number);
+    if (found == NULL)
+        return 0;
+    return found->id;
+}
+
 void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max_messages,
                        struct history_page *page)
 {

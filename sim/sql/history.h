@@ -23,7 +23,7 @@ void history_set_table(struct world *world, uint32_t table);
 
 /* --- Read-only queries for screens ------------------------------------------------------------ */
 
-enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP };
+enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP, HISTORY_ACK };
 
 /* What one recipient has been shown of one message.  The times, `recovered_by` and `duplicates`
  * cover the last 65,536 recoveries and duplicates of the world, and are 0 for older ones. */
@@ -71,6 +71,9 @@ uint32_t history_new_request(struct world *world, uint32_t room, uint32_t user);
 /* From now on, this transmission is delivered under the ID of its message's newest row. */
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number);
 
+/* Returns the ID that a transmission was broadcast under, or 0. */
+uint32_t history_broadcast_id(const struct world *world, uint32_t host_key, uint64_t number);
+
 struct history_page {
     uint64_t bytes;   /* Total size of the message bodies. */
     uint32_t last_id; /* The last ID of a full page, and otherwise the room's newest ID. */
@@ -88,10 +91,10 @@ void history_page_read(struct world *world, uint32_t room, uint32_t after, uint3
  * resend names no client, so both functions set `sender` if the history knows the message. */
 bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
                           const struct message *delivery, uint32_t *sender);
-/* Counts one message of a page.  Returns true, with the time when the message was sent, if it was
- * addressed to the recipient and had not been shown yet. */
+/* Counts one message of a page or an acknowledgment.  Returns true, with the time when the message
+ * was sent, if it was addressed to the recipient and had not been shown yet. */
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
-                            uint64_t *sent_ns, uint32_t *sender);
+                            enum history_source source, uint64_t *sent_ns, uint32_t *sender);
 /* Records that a page has covered the IDs above `after`, up to and including `last_id`. */
 void history_close_gap(struct world *world, uint32_t room, uint32_t user, uint32_t after,
                        uint32_t last_id);

@@ -182,13 +182,12 @@ bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
 }
 
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
-                            uint64_t *sent_ns, uint32_t *sender)
+                            enum history_source source, uint64_t *sent_ns, uint32_t *sender)
 {
     const uint32_t message = history_row_at(world, room, id)->message;
     *sent_ns = history_message_at(world, message)->sent_ns;
     *sender = ws_client_of(world, history_message_at(world, message)->sender_key);
-    return receive_transmission(world, (struct history_transmission){message, id}, user,
-                                HISTORY_CATCH_UP);
+    return receive_transmission(world, (struct history_transmission){message, id}, user, source);
 }
 
 /* --- Queries for screens ---------------------------------------------------------------------- */

@@ -70,6 +70,7 @@ enum reason {
     NOT_PUBLISHED,
     FETCHED,
     RESENT,
+    ACKNOWLEDGED,
     DUPLICATED,
     LATE
 };
@@ -114,6 +115,8 @@ static const char *const reason_texts[][LANGUAGES] = {
     [FETCHED] = {"A catch-up request recovered the message.",
                  "저장된 메시지를 조회해서 복구했습니다."},
     [RESENT] = {"A resend recovered the message.", "재전송으로 복구했습니다."},
+    [ACKNOWLEDGED] = {"The sender got the message with its acknowledgment.",
+                      "보낸 사용자가 ACK에 담긴 메시지를 받았습니다."},
     [DUPLICATED] = {"The message was shown again, because its copies have no common ID.",
                     "ID로 중복을 가려낼 수 없어 같은 메시지가 다시 표시됐습니다."},
     [LATE] = {"The message was late.", "메시지가 늦게 도착했습니다."},
@@ -167,6 +170,8 @@ static struct cause cause_of(const struct world *world, const struct room *room,
     enum room_state state = room_state(message, reader);
     if (reader->duplicates)
         return (struct cause){DUPLICATED, 0};
+    if (reader->source == HISTORY_ACK)
+        return (struct cause){ACKNOWLEDGED, 0};
     if (reader->source != HISTORY_LIVE)
         return (struct cause){reader->source == HISTORY_RESEND ? RESENT : FETCHED, 0};
     if (state == ROOM_GOT && message->stood && reader->got_ns >= message->stood_ns)

@@ -78,7 +78,8 @@ struct spof_part {
     char promoted[NAME_BYTES]; /* The replica that was a primary at the end of the test, or "". */
     uint32_t residents;
     bool spof;
-    uint64_t availability; /* of requests that finished after the settling; PERCENT_ONE is 1 % */
+    bool relies_on_catch_up; /* At the end, pushes still fail, and users fetch those messages. */
+    uint64_t availability;   /* of requests that finished after the settling; PERCENT_ONE is 1 % */
     uint64_t answered[SPOF_CLIENTS_MAX]; /* the same of each client, or SPOF_UNKNOWN */
     uint32_t cut_off;      /* a bit for each client that got answers, and gets none without it */
     int64_t acked_lost;    /* Acknowledged writes that are missing after the repair. */

@@ -61,6 +61,7 @@ static void accumulate_client_counts(struct client_counts *sum, const struct cli
     sum->expected += factor * counts->expected;
     sum->delivered += factor * counts->delivered;
     sum->missed += factor * counts->missed;
+    sum->recovered += factor * counts->recovered;
     sum->offline += factor * counts->offline;
     sum->stranded += factor * counts->stranded;
     sum->calls_failed += factor * counts->calls_failed;
@@ -96,6 +97,7 @@ static struct client_counts read_counts_of_client(struct world *world, uint32_t 
     counts.expected = (int64_t)deliveries_of(world, id).expected;
     counts.delivered = (int64_t)outcomes.on_time;
     counts.missed = (int64_t)deadlines_sum_failures(&outcomes);
+    counts.recovered = (int64_t)deliveries_of(world, id).recovered;
     counts.offline = client_of(world, id)->crowd.offline.count;
     counts.stranded = client_of(world, id)->crowd.offline.stranded;
     return counts;

@@ -62,6 +62,9 @@ static void survived_add(struct text *text, const struct spof *spof, const struc
         text_add(text, tr(language, "", "요청의 "));
         percent_add(text, 100 * PERCENT_ONE - part->availability);
         text_add(text, tr(language, " of requests keep failing", "가 계속 실패합니다"));
+    } else if (part->relies_on_catch_up) {
+        text_add(text, tr(language, "pushes fail, but users fetch the messages",
+                          "푸시는 실패하지만 사용자가 메시지를 조회해서 받습니다"));
     } else if (part->route[0]) {
         text_printf(text,
                     tr(language, "clients are served, but the route %s stops working",

@@ -160,6 +160,10 @@ static void update_target(struct spof_watch *target, const struct client_counts 
     bool failed = finished_count > 0 && availability(&target->previous, now) < SPOF_AVAILABILITY;
     if (is_stalled || failed || now->offline > target->at_fault.offline)
         target->last_failure_ns = now_ns;
+    if (now->offline > target->at_fault.offline)
+        target->last_offline_ns = now_ns;
+    if (now->recovered > target->previous.recovered)
+        target->last_recovery_ns = now_ns;
     if (target->removed_ns == TIME_NEVER && backends_of(world, target->part) < target->backends)
         target->removed_ns = now_ns;
     update_target_slices(target, now, now_ns);
@@ -256,7 +260,11 @@ static void record_target_results(struct spof_watch *target, const struct world 
     component->stranded = (uint64_t)increase_between(target->at_fault.stranded, end->stranded);
     component->cure = spof_choose_cure(world, component);
     component->recovered_after_ns = target->last_failure_ns - fault_ns;
-    if (component->spof || target->last_failure_ns >= end_ns)
+    const uint64_t tail_ns = end_ns - (end_ns - fault_ns) / 6;
+    component->relies_on_catch_up = target->last_recovery_ns > tail_ns &&
+                                    target->last_failure_ns > tail_ns &&
+                                    target->last_offline_ns <= fault_ns;
+    if (component->spof || component->relies_on_catch_up || target->last_failure_ns >= end_ns)
         component->recovered_after_ns = TIME_NEVER;
     component->out_after_ns =
         target->removed_ns == TIME_NEVER ? TIME_NEVER : target->removed_ns - fault_ns;

@@ -13,6 +13,7 @@ struct client_counts {
     int64_t acked, refused, timed_out, in_flight;
     int64_t expected; /* WebSocket messages that should arrive, including those still pending. */
     int64_t delivered, missed; /* A late or overdue delivery counts as missed. */
+    int64_t recovered; /* Deliveries that only a catch-up, a resend or an acknowledgment made. */
     int64_t offline, stranded;
     int64_t calls_failed;       /* Failed downstream calls of servers. */
     int64_t produced, appended; /* Records that servers sent to Kafka, and that brokers stored. */
@@ -85,7 +86,9 @@ bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error);
  * after the warm-up period (`settled`). */
 struct spof_watch {
     uint32_t replicas[16], replica_count; /* The component had these replicas before the fault. */
-    struct spof_part *part;               /* It has no command in the baseline run. */
+    uint64_t last_recovery_ns;            /* The last sample in which `recovered` rose, or 0. */
+    uint64_t last_offline_ns; /* The last sample with more users offline than before, or 0. */
+    struct spof_part *part;   /* It has no command in the baseline run. */
     uint32_t island;
     struct client_counts at_fault, previous, settled;
     /* The last sample in which requests failed, and when the balancer removed the component. */

@@ -88,18 +88,30 @@ void catch_up_frame_read(struct world *world, uint32_t id, struct job *j,
     }
 }
 
+static void catch_up_send_ack(struct world *world, uint32_t id, const struct job *j)
+{
+    struct channel *channel = channel_at(world, server_of(world, id), j->channel);
+    const struct message ack = {.bytes = WS_ACK_BYTES, .type = WS_ACK, .ws = {.number = j->number}};
+    if (channel->socket != 0) /* If the buffer is full, the client resends. */
+        channel_send_frame(world, id, channel, &ack);
+}
+
+static bool catch_up_acks_after_publish(const struct world *world, uint32_t id, const struct job *j)
+{
+    return j->post != 0 && server_of(world, id)->usual.publishes &&
+           parameter_get(world, id, SERVER_ACK_AFTER) == ACK_AFTER_PUBLISH;
+}
+
 /* Returns true if the job has finished, because its route returned an outcome other than `ok`. */
 static bool acknowledge_message(struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *server = server_of(world, id);
     const struct job *j = job_at(world, server, job);
     const uint32_t host_key = host_key_of(world, id, j);
-    struct channel *channel = channel_at(world, server, j->channel);
     if (history_message(world, host_key, j->number) == 0)
         return false; /* The message was sent while no server had a history. */
-    const struct message ack = {.bytes = WS_ACK_BYTES, .type = WS_ACK, .ws = {.number = j->number}};
-    if (channel->socket != 0) /* If the buffer is full, the client resends. */
-        channel_send_frame(world, id, channel, &ack);
+    if (j->failure > NAME_OK || !catch_up_acks_after_publish(world, id, j))
+        catch_up_send_ack(world, id, j);
     if (j->failure <= NAME_OK) {
         history_broadcast(world, host_key, j->number);
         return false;
@@ -151,14 +163,24 @@ static bool page_send(struct world *world, uint32_t id, const struct job *j)
     return true;
 }
 
-/* Sends the page.  Without a page, the route has failed, and the connection is closed. */
+static void catch_up_fail_request(struct world *world, uint32_t id, uint32_t channel)
+{
+    /* A page without a room is an error. */
+    const struct message error = {.bytes = (uint32_t)ws_frame_bytes(WS_PAGE_DATA_BYTES, false),
+                                  .type = WS_PAGE};
+    if (parameter_get(world, id, SERVER_HISTORY_FAILURE) == HISTORY_FAILURE_CLOSE ||
+        !channel_send_frame(world, id, channel_at(world, server_of(world, id), channel), &error))
+        channel_close(world, id, channel);
+}
+
+/* Sends the page.  Without a page, the route has failed. */
 static void request_end(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *server = server_of(world, id);
     struct job *j = job_at(world, server, job);
     const struct channel *channel = channel_at(world, server, j->channel);
     if (channel->socket != 0 && j->page == 0)
-        channel_close(world, id, j->channel);
+        catch_up_fail_request(world, id, j->channel);
     else if (channel->socket != 0 && !page_send(world, id, j))
         fanout_close_slow(world, id, j->channel);
     catch_up_free(world, job_at(world, server, job));
@@ -205,6 +227,8 @@ void catch_up_worked(struct world *world, uint32_t id, uint32_t job)
 bool catch_up_route_ended(struct world *world, uint32_t id, uint32_t job, uint32_t status)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
+    if (j->type == WS_TEXT && j->stage == STAGE_BUS && catch_up_acks_after_publish(world, id, j))
+        catch_up_send_ack(world, id, j);
     if (j->type != WS_CATCH_UP)
         return j->type == WS_TEXT && j->stage == STAGE_NONE && status == 200 &&
                acknowledge_message(world, id, job);

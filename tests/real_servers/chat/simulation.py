@@ -6,6 +6,7 @@ With the program as its argument, it compares the lab with recorded.tsv, and req
 import csv
 import json
 import math
+import re
 import subprocess
 import sys
 import tempfile
@@ -17,7 +18,7 @@ HERE = Path(__file__).resolve().parent
 WORLD = HERE.parents[2] / "examples/chat/chat.lab"
 STEP_S = 0.5
 ALERTS = {"ChatBacklog": "backlog", "ChatSlow": "slow", "ChatDown": "down"}
-METRICS = ["users.offline", "users.missed", "users.recovered", "users.overdue", "users.availability", "users.deliveries",
+METRICS = ["users.offline", "users.missed", "users.recovered", "users.overdue", "users.availability", "users.deliveries", "users.late", "users.latency_max",
            *(f"{name}.pages" for name in ALERTS.values())]
 
 
@@ -35,6 +36,8 @@ SLOW = {0: 'edit send replace insert "insert messages id time=1s catch duplicate
 NO_HEARTBEATS = ("chat-a.heartbeat=off", "chat-b.heartbeat=off")
 NO_KEEPALIVE = ("chat-a.so_keepalive=no", "chat-b.so_keepalive=no")
 NO_GAPS = ("users.catch_up=no",)
+# Without these, only a later push reveals a gap.
+NO_FETCHES = ("users.catch_up_on_ack=no", "users.catch_up_interval=off")
 
 SCENARIOS = {
     "deploy": Scenario(DEPLOY, length_s=130),
@@ -47,12 +50,31 @@ SCENARIOS = {
     "no-heartbeats": Scenario(SILENT_CHAT, NO_HEARTBEATS),
     "no-keepalive": Scenario(SILENT_REDIS, NO_KEEPALIVE),
     "no-keepalive-reboot": Scenario(SILENT_REDIS, NO_KEEPALIVE, repairs={20: "power-on redis-1"}),
+    "pushes-only": Scenario(SILENT_REDIS, NO_KEEPALIVE + NO_FETCHES),
+    "pushes-only-reboot": Scenario(SILENT_REDIS, NO_KEEPALIVE + NO_FETCHES, repairs={20: "power-on redis-1"}),
     "no-gaps": Scenario(DEPLOY, NO_GAPS, length_s=130),
     "no-gaps-kill": Scenario(KILL, NO_GAPS),
     "slow-light": Scenario(SLOW, ("users.connections=2", "users.room=2", "users.send=0.05/s"), length_s=130),
     "slow-heavy": Scenario(SLOW, ("users.connections=150", "users.send=0.4/s"), length_s=130),
+    "patient-sentinels": Scenario(SILENT_REDIS, ("users.connections=40", *(f"s{n}.down-after-milliseconds=18000" for n in (1, 2, 3)))),
+    "slow-heartbeats": Scenario(SILENT_CHAT, ("users.connections=40", "users.heartbeat=16s", "users.retry_delay=2s"), length_s=80),
+    "kill-both": Scenario({0: "kill redis\nafter 0s kill chat-a"}),
+    "frozen-chat": Scenario({0: "pause chat-a"}, length_s=130),
+    "frozen-mysql": Scenario({0: "pause db for 20s"}),
+    "mysql-restart": Scenario({0: "kill db"}, repairs={16: "start db"}),
+    "frozen-redis": Scenario({0: "pause redis for 40s"}),
 }
-CURES = {"no-heartbeats": "silent-chat", "no-keepalive": "silent-redis", "no-keepalive-reboot": "redis-reboot", "no-gaps": "deploy",
+# These cases are not in ./check chat. Each was measured on the real example, and names the figure of Simulated that it measured.
+MEASURED_S = {
+    "patient-sentinels": ("recovery_s", 27),
+    "slow-heartbeats": ("recovery_s", 51),
+    "kill-both": ("recovery_s", 11),
+    "frozen-chat": ("offline_s", 74),
+    "frozen-mysql": ("recovery_s", 41),
+    "mysql-restart": ("recovery_s", 39),
+    "frozen-redis": ("delay_s", 4),
+}
+CURES = {"no-heartbeats": "silent-chat", "pushes-only": "silent-redis", "pushes-only-reboot": "redis-reboot", "no-gaps": "deploy",
          "no-gaps-kill": "kill"}
 
 
@@ -62,6 +84,8 @@ class Simulated:
     missed: float
     availability: float
     alerts: set[str]
+    offline_s: float  # The time until the last user has reconnected.
+    delay_s: float  # The longest time until a message was shown.
 
 
 def set_options(scenario):
@@ -99,8 +123,19 @@ def simulate(program, name):
         end_s = next((later * STEP_S for later in range(start + 1, len(rows)) if pushed[later] > pushed[start]), math.inf)
         recovery_s = max(recovery_s, end_s - max(fault_s for fault_s in scenario.faults if fault_s < index * STEP_S))
 
+    # A late delivery disturbs its user until it arrives, even if others are chatting again.
+    for index in range(1, len(rows)):
+        if rows[index]["users.late"] > rows[index - 1]["users.late"]:
+            recovery_s = max(recovery_s, index * STEP_S - max(fault_s for fault_s in scenario.faults if fault_s < index * STEP_S))
+
     last = rows[-1]
-    return Simulated(recovery_s, last["users.missed"], last["users.availability"], {rule for rule, alert in ALERTS.items() if last[f"{alert}.pages"]})
+    alerts = {rule for rule, alert in ALERTS.items() if last[f"{alert}.pages"]}
+    offline_s = max(((index + 1) * STEP_S for index, row in enumerate(rows) if row["users.offline"]), default=0)
+    return Simulated(recovery_s, last["users.missed"], last["users.availability"], alerts, offline_s, last["users.latency_max"] / 1e9)
+
+
+def agrees(lab_s, real_s):
+    return lab_s == real_s or (math.isfinite(real_s) and abs(lab_s - real_s) <= max(3, 0.3 * real_s))
 
 
 def find_difference(name, lab, survived, recovery_s, pages_for_latency):
@@ -111,7 +146,7 @@ def find_difference(name, lab, survived, recovery_s, pages_for_latency):
         return None  # The real run repairs the database when the alert fires.
     if (lab.recovery_s <= 45 and lab.missed == 0) != survived:
         return "only one of them survives"
-    if lab.recovery_s != recovery_s and (math.isinf(recovery_s) or abs(lab.recovery_s - recovery_s) > max(3, 0.3 * recovery_s)):
+    if not agrees(lab.recovery_s, recovery_s):
         return f"the lab recovers after {lab.recovery_s} s, and the real chat after {recovery_s} s"
     return None
 
@@ -131,12 +166,18 @@ def main(program):
     for row in csv.DictReader((HERE / "recorded.tsv").read_text().splitlines(), delimiter="\t"):
         difference = find_difference(row["case"], results[row["case"]], row["survived"] == "yes", float(row["recovery_s"]), row["ChatSlow"] == "yes")
         assert difference is None, f"{row['case']}: {difference}"
+    for name, (figure, real_s) in MEASURED_S.items():
+        assert agrees(getattr(results[name], figure), real_s), f"{name}: the real chat's {figure} is {real_s}"
     for broken, cured in CURES.items():
         assert results[broken].availability < results[cured].availability and results[broken].missed > results[cured].missed, broken
 
     assert find_spofs(program, ()) == {"nginx", "db"}
     assert find_spofs(program, NO_HEARTBEATS) == {"nginx", "db", "chat-a", "chat-b"}
-    assert find_spofs(program, NO_KEEPALIVE) == {"nginx", "db", "redis"}
+    # Users who send find their gaps without any push, so they keep chatting.
+    assert find_spofs(program, NO_KEEPALIVE) == {"nginx", "db"}
+    assert find_spofs(program, NO_KEEPALIVE + NO_FETCHES) == {"nginx", "db", "redis"}
+    report = subprocess.run([program, "--lang", "en", "spof", WORLD], text=True, capture_output=True, check=False).stdout
+    assert re.search(r"^redis +- +hang +100% .*pushes fail, but users fetch the messages$", report, re.M), report
 
 
 if __name__ == "__main__":

@@ -277,6 +277,91 @@ static void the_next_message_waits_for_the_acknowledgment(void **unused)
     close_chat(world);
 }
 
+static void resends_back_off_and_start_over_on_a_new_connection(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_open("throw broken", SELECT, "");
+    plain_say(world, "set talker resend=yes resend_delay=4s resend_delay_max=16s");
+    send_messages(world, 1);
+    static const uint32_t waits_ms[] = {4000, 8000, 16000, 16000};
+    for (int64_t i = 0; i < 4; i++) {
+        run_more_ms(world, waits_ms[i] - 200);
+        same(world, "talker.resends", i);
+        run_more_ms(world, 200);
+        same(world, "talker.resends", i + 1);
+    }
+
+    run_and_wait(world, "restart a");
+    same(world, "talker.resends", 5);
+    run_more_ms(world, 4000);
+    same(world, "talker.resends", 6);
+    close_chat(world);
+}
+
+static void jitter_only_lengthens_the_wait(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_open("throw broken", SELECT, "");
+    plain_say(world, "set talker resend=yes resend_delay=100ms resend_jitter=50%");
+    send_messages(world, 1);
+    run_more_ms(world, 25000);
+    between(world, "talker.resends", 194, 207); /* The mean wait is 125 ms. */
+    close_chat(world);
+}
+
+static void an_acknowledgment_after_a_failed_publish_reveals_the_gap(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_open(INSERT, SELECT, "");
+    plain_say(world, "set a ack_after=publish redis_client=lettuce redis_timeout=2s");
+    plain_say(world, "set talker catch_up=gap catch_up_on_ack=yes");
+    send_messages(world, 3);
+    assert_int_equal(deliveries_of(world, component_find(world, "talker")).recoveries_undone, 0);
+    same(world, "talker.recovered", 0);
+
+    plain_say(world, "pause hub");
+    plain_say(world, "set phone send=1/s");
+    run_more_ms(world, 3000);
+    plain_say(world, "set phone send=0/s");
+    send_messages(world, 1);
+    run_more_ms(world, 1800);
+    same(world, "talker.recovered", 0);
+    same(world, "phone.recovered", 0);
+    run_more_ms(world, 300);
+    same(world, "talker.recovered", 1);
+    same(world, "phone.recovered", 3);
+    close_chat(world);
+}
+
+static void the_interval_finds_a_gap_in_a_quiet_room(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_open(INSERT, SELECT, "catch_up=gap catch_up_interval=30s");
+    plain_say(world, "kill hub");
+    send_messages(world, 1);
+    run_more_ms(world, 28000);
+    assert_false(phone_receipt(world, 1).is_displayed);
+    run_more_ms(world, 2000);
+    assert_true(phone_receipt(world, 1).is_displayed);
+    close_chat(world);
+}
+
+static void a_failed_fetch_can_keep_the_connection(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_open(INSERT, SELECT, "catch_up=gap catch_up_interval=2s");
+    plain_say(world, "set b history_failure=reply");
+    plain_say(world, "route sync \"throw broken\"");
+    plain_say(world, "kill hub");
+    send_messages(world, 1);
+    run_more_ms(world, 5000);
+    same(world, "phone.disconnects", 0);
+    assert_false(phone_receipt(world, 1).is_displayed);
+    run_and_wait(world, "route sync \"" SELECT "\"");
+    assert_true(phone_receipt(world, 1).is_displayed);
+    close_chat(world);
+}
+
 static void a_named_return_acknowledges_without_a_broadcast(void **unused)
 {
     (void)unused;
@@ -397,6 +482,11 @@ int main(void)
         cmocka_unit_test(a_late_original_is_not_counted_as_recovered),
         cmocka_unit_test(routes_get_the_room_and_the_member),
         cmocka_unit_test(the_next_message_waits_for_the_acknowledgment),
+        cmocka_unit_test(resends_back_off_and_start_over_on_a_new_connection),
+        cmocka_unit_test(jitter_only_lengthens_the_wait),
+        cmocka_unit_test(an_acknowledgment_after_a_failed_publish_reveals_the_gap),
+        cmocka_unit_test(the_interval_finds_a_gap_in_a_quiet_room),
+        cmocka_unit_test(a_failed_fetch_can_keep_the_connection),
         cmocka_unit_test(a_named_return_acknowledges_without_a_broadcast),
         cmocka_unit_test(a_message_without_a_row_cannot_be_deduplicated),
         cmocka_unit_test(wrong_targets_are_errors),

@@ -7,8 +7,10 @@
 static const char *const no_defect[] = {NULL};
 static const char *const no_heartbeats[] = {"set chat-a heartbeat=off", "set chat-b heartbeat=off",
                                             NULL};
-static const char *const no_keepalive[] = {"set chat-a so_keepalive=no",
-                                           "set chat-b so_keepalive=no", NULL};
+/* Users who fetch after an acknowledgment or on a timer would get their messages without pushes. */
+static const char *const no_keepalive[] = {
+    "set chat-a so_keepalive=no", "set chat-b so_keepalive=no",
+    "set users catch_up_on_ack=no catch_up_interval=off", NULL};
 static const char *const no_gap_fetching[] = {"set users catch_up=no", NULL};
 
 static const char *const deploy[] = {"restart chat-a clean", "run 20s", "restart chat-b clean",
