@@ -138,7 +138,6 @@ export default {
     await tab.page.getByText('Send link').tap();
     assert.match(await clipboard(tab), /#(shop-sessions|run=)/);
     assert.equal(await tab.page.getAttribute('textarea', 'inputmode'), 'none');
-    await tapWords(tab, 'Tab next'); // This dismisses the message, which covers the buttons.
     await tapWords(tab, 'Add');
     await tapWords(tab, 'Search');
     await tab.waitForState(({field}) => field);
