@@ -29,7 +29,7 @@ def paste_into(path: Path, lab: Lab) -> str:
     return re.sub(r"// paste: (.*)", lambda line: step_code(lab, line[1]), path.read_text())
 
 
-def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis: Redis) -> SpringApp:
+def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis: Redis, more_yaml: str = "") -> SpringApp:
     feeds, read, push = (step_code(lab, f"news-feed hybrid {step}") for step in ("feed-read 1", "feed-read 2", "feed-push 1"))
     sources = [feeds.removesuffix("}\n") + read + push + "}", *(step_code(lab, name) for name in FILES)]
     classes = compile_java(workspace, sources + [paste_into(path, lab) for path in SHOP.glob("*.java")], JARS)
@@ -39,7 +39,7 @@ def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis
     timeout = step_code(lab, "rate-limit fixed limit-fixed-window 2")
     expect_equal(step_code(lab, "rate-limit log limit-sliding-log 2"), timeout, "the sliding log's timeout")
     # A busy machine would exceed the block's timeout. The tests of lesson 25, which shares this step, run its real value.
-    properties = workspace.fill(timeout, {"200ms": "20s"}) + step_code(lab, "ten-connections freed jpa-open-in-view 1")
+    properties = workspace.fill(timeout, {"200ms": "20s"}) + step_code(lab, "ten-connections freed jpa-open-in-view 1") + more_yaml
     options = [f"-Dspring.datasource.url=jdbc:mysql://{LOOPBACK}:{mysql.port}/{sql.value('SELECT DATABASE()')}?sslMode=DISABLED",
                "-Dspring.datasource.username=root", f"-Dspring.data.redis.url=redis://{redis.address}"]
     if mysql.is_mariadb:
@@ -101,3 +101,29 @@ def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:
     check_limiters(shop, redis)
     check_feeds(shop, lab, redis)
     check_ids(shop, lab, redis)
+
+
+@pasted("coupon-locks", "mysql-dead-client", quick=False)
+def a_frozen_shop_loses_its_locks(workspace: Workspace, lab: Lab) -> None:
+    mysql = workspace.shared(MySql)
+    [sql] = mysql.sessions(workspace, 1)
+    shop = start_shop(workspace, lab, mysql, sql, Redis(workspace), step_code(lab, "coupon-locks atomic mysql-dead-client 1"))
+
+    def find_connections(condition: str = "TRUE") -> set[str]:
+        rows = sql.rows(f"SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND id != CONNECTION_ID() AND {condition}")
+        return {row["id"] for row in rows}
+
+    workspace.wait(lambda: len(find_connections()) == 10, "the pool to fill")
+    pool = find_connections()
+    workspace.sleep(40)
+    expect_equal(find_connections(), pool, "the idle connections after wait_timeout")
+
+    # Each waiting transaction could take the lock in turn, and hold it for another wait_timeout.
+    sql.run("BEGIN; UPDATE coupon SET stock = 5")
+    workspace.connect(shop.port).sendall(b"GET /coupons/atomic HTTP/1.0\r\n\r\n")
+    workspace.wait(lambda: len(find_connections("info LIKE 'update coupon%'")) >= 3, "the buyers to wait for the lock")
+    shop.process.pause()
+    sql.run("COMMIT; SET innodb_lock_wait_timeout = 2")
+    expect_match("Lock wait timeout exceeded", sql.attempt("SELECT stock FROM coupon FOR UPDATE"))
+    sql.run("SET innodb_lock_wait_timeout = 38")
+    expect_equal(sql.value("SELECT stock FROM coupon FOR UPDATE"), "5", "the stock after the frozen transactions")
