@@ -34,7 +34,7 @@ build_chat() {
 }
 
 install_chat_test_programs() {
-    install_packages python3 procps mount chromium
+    install_packages python3 procps mount chromium curl
     command -v npm >/dev/null || install_packages nodejs npm
     if [ ! "$here/tests/real_servers/chat/node_modules/.package-lock.json" -nt "$here/tests/real_servers/chat/package-lock.json" ]; then
         npm --prefix "$here/tests/real_servers/chat" ci --ignore-scripts --no-audit --no-fund >&2

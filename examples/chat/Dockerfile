@@ -7,4 +7,4 @@ RUN mvn --batch-mode --quiet package
 FROM eclipse-temurin:17-jre
 COPY --from=build /chat/target/chat.jar /chat.jar
 USER nobody
-ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", "/chat.jar"]
+ENTRYPOINT ["java", "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", "/chat.jar"]

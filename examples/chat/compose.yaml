@@ -38,11 +38,11 @@ services:
 
   chat-1:
     <<: *chat
-    command: [--server.port=8081]
+    command: [--server.port=8081, --spring.application.name=chat-1]
 
   chat-2:
     <<: *chat
-    command: [--server.port=8082]
+    command: [--server.port=8082, --spring.application.name=chat-2]
 
   redis-1:
     <<: *redis
@@ -70,9 +70,10 @@ services:
   mysql:
     <<: *server
     image: mysql:8.4
+    # MySQL would ignore a configuration file from Windows, which is world-writable.
+    command: [--bind-address=127.0.0.1, --port=3307, --skip-name-resolve, --loose-mysqlx=OFF, --innodb-flush-log-at-trx-commit=1]
     environment: {MYSQL_RANDOM_ROOT_PASSWORD: 'yes', MYSQL_ROOT_HOST: localhost}
     volumes:
-      - ./config/mysql.cnf:/etc/mysql/conf.d/chat.cnf:ro
       - ./config/mysql-init.sql:/docker-entrypoint-initdb.d/chat.sql:ro
       - mysql:/var/lib/mysql
     healthcheck:

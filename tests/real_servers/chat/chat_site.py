@@ -52,6 +52,8 @@ class Site:
         for path in (self.example / "config").iterdir():
             if path.name not in ("listen.conf", "mysql-init.sql"):
                 path.write_text(relocate(path.read_text()))
+        serve = self.example / "serve"
+        serve.write_text(serve.read_text().replace(f"--bind-address={LOOPBACK}", "--bind-address=0.0.0.0"))
         for name in CHATS:
             workspace.write(f"build/chat/{name}/application.yml", relocate((EXAMPLE / "src/main/resources/application.yml").read_text()))
 
@@ -81,7 +83,7 @@ class Site:
                     broken.writestr(entry, whole.read(entry))
 
     def remove_gap_fetching(self) -> None:
-        (self.modules / "gaps.js").write_text("export const watchGaps = () => ({catchUp() {}, stop() {}});")
+        (self.modules / "gaps.js").write_text("export const watchGaps = () => ({catchUp() {}, check() {}, stop() {}});")
 
     def start(self, *names: str) -> None:
         for name in names:

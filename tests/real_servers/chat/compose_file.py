@@ -3,7 +3,7 @@ import json
 from pathlib import Path
 
 from chat_site import CHATS, EXAMPLE, PORTS, SENTINELS
-from workspace import LOOPBACK, SERVERS, Workspace, expect_equal
+from workspace import LOOPBACK, SERVERS, Workspace, expect_equal, expect_match
 
 COMPOSE = SERVERS / "compose/bin/docker-compose"
 
@@ -16,9 +16,11 @@ def check_compose(workspace: Workspace) -> str:
     del services["network"]
     expect_equal({name: service["network_mode"] for name, service in services.items()}, dict.fromkeys(PORTS, "service:network"), "the servers")
     for name in CHATS:
-        expect_equal(services[name]["command"], [f"--server.port={PORTS[name]}"], f"the arguments of {name}")
+        expect_equal(services[name]["command"], [f"--server.port={PORTS[name]}", f"--spring.application.name={name}"], f"the arguments of {name}")
     for name in SENTINELS:
         expect_equal(services[name]["command"], ["--sentinel", "--port", str(PORTS[name])], f"the arguments of {name}")
+    options = expect_match(r"--bind-address=.*", (EXAMPLE / "serve").read_text())[0].split()
+    expect_equal(services["mysql"]["command"], options, "the arguments of mysql")
 
     mounted = {Path(volume["source"]) for service in services.values() for volume in service.get("volumes", []) if volume["type"] == "bind"}
     expect_equal(mounted, set((EXAMPLE / "config").iterdir()) - {EXAMPLE / "config/listen.conf"}, "the mounted files")

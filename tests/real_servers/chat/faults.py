@@ -3,11 +3,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from chat_site import CHATS, REDISES, Site
+from chat_site import ADDRESSES, CHATS, REDISES, Site
 from chat_users import Load
 from outcomes import Outcome
 from trial import Trial
-from workspace import expect_equal
+from workspace import expect, expect_equal
 
 NIGHT = Load(count=2, room_size=2, interval_s=20)
 # ChatSlow needs 90 s, so a false alert would have fired by then.
@@ -42,6 +42,22 @@ def kill(site: Site) -> Outcome:
 def silence(site: Site, name: str, load: Load = Load()) -> Outcome:
     trial = begin(site, load)
     site.hosts[name].cut_power()
+    return trial.finish()
+
+
+def silence_during_insert(site: Site) -> Outcome:
+    """The host dies while MySQL holds the locks of its INSERT, which a trigger prolongs for less than socketTimeout."""
+    trial = begin(site)
+    site.sql("CREATE TRIGGER hold AFTER INSERT ON room_log FOR EACH ROW "
+             f"SET @slept = SLEEP(IF(NEW.room = 1 AND USER() LIKE '%@{ADDRESSES['chat-1']}', 4, 0))")
+
+    def is_inserting() -> bool:
+        return bool(site.sql("SELECT id FROM information_schema.processlist WHERE state = 'User sleep'"))
+
+    site.workspace.wait(is_inserting, "chat-1 to store a message of room 1")
+    trial.mark_fault()
+    site.hosts["chat-1"].cut_power()
+    expect(is_inserting(), "the INSERT ended before the power cut, so the machine is too busy for this case")
     return trial.finish()
 
 
@@ -176,6 +192,7 @@ CASES = {
     "deploy": Case(deploy, survives_quietly),
     "kill": Case(kill, survives_and_pages),
     "silent-chat": Case(partial(silence, name="chat-1"), survives_and_pages),
+    "silent-insert": Case(silence_during_insert, survives_and_pages),
     "silent-redis": Case(silent_redis, survives),
     "redis-reboot": Case(redis_reboot, survives),
     "no-heartbeats": Case(without_heartbeats, strands_senders),

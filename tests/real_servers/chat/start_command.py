@@ -2,16 +2,18 @@
 import os
 import pty
 import shutil
+import signal
 import socket
 import subprocess
 
-from chat_site import EXAMPLE, PORTS, copy_modules
+from chat_site import CHATS, EXAMPLE, PORTS, copy_modules
 from chat_users import Load, Users
 from hosts import Namespace
 from lessons import ROOT
 from workspace import LOOPBACK, SERVERS, Process, Workspace, expect, expect_equal, expect_match
 
 NOBODY = 65534
+AS_NOBODY = ("setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups")
 
 
 class Checkout:
@@ -37,8 +39,17 @@ class Checkout:
         self.workspace.callback(os.close, self.keyboard)
         self.workspace.callback(os.close, terminal)
         return self.workspace.start(*self.host.wrapper, *self.mounts.wrapper, "setsid", "--ctty", "env", "--default-signal",
-                                    "setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups",
-                                    self.folder / "examples/chat/start", stdin=terminal)
+                                    *AS_NOBODY, self.folder / "examples/chat/start", stdin=terminal)
+
+    def serve(self, name: str) -> Process:
+        return self.workspace.start(*self.host.wrapper, *self.mounts.wrapper, *AS_NOBODY, self.folder / "examples/chat/serve", name)
+
+    def pid(self, name: str) -> int:
+        return int((self.folder / f"build/chat/{name}/pid").read_text())
+
+    def kill(self, name: str) -> None:
+        os.kill(self.pid(name), signal.SIGKILL)
+        self.workspace.wait(lambda: f"{LOOPBACK}:{PORTS[name]}" not in self.listeners(), f"{name} to release its port", timeout_s=20)
 
     def press_ctrl_c(self, command: Process) -> None:
         os.write(self.keyboard, b"\x03")
@@ -51,8 +62,27 @@ class Checkout:
         return {line.split()[3].replace(f"[::ffff:{LOOPBACK}]", LOOPBACK) for line in self.host.run("ss", "-Hltn").splitlines()}
 
 
+def break_and_restore(checkout: Checkout) -> None:
+    """Does what the README suggests, and leaves servers that Ctrl-C must still stop."""
+    workspace, pid = checkout.workspace, checkout.pid("redis-2")
+    workspace.wait_for_output(checkout.serve("redis-2"), "^redis-2 is already running")
+    expect_equal(checkout.pid("redis-2"), pid, "the pid file of a server that was started twice")
+
+    checkout.kill("redis-2")
+    workspace.wait_for_output(checkout.serve("redis-2"), "Ready to accept connections")
+
+    os.kill(checkout.pid("chat-1"), signal.SIGSTOP)
+    for _ in CHATS:
+        checkout.host.run("curl", "--silent", "--fail", "--max-time", 5, f"http://{LOOPBACK}:{PORTS['nginx']}/page.css")
+    checkout.kill("nginx")
+
+
 def check_start(workspace: Workspace) -> str:
     checkout = Checkout(workspace)
+    workspace.write("mac/uname", "#!/bin/sh\necho Darwin\n").chmod(0o755)
+    on_mac = workspace.run(checkout.folder / "examples/chat/start", status=2, env={"PATH": f"{workspace.folder}/mac:{os.environ['PATH']}"})
+    expect_match("docker compose up", on_mac)
+
     with checkout.host.call_inside(lambda: socket.create_server((LOOPBACK, 8080))):
         command = checkout.start()
         workspace.wait(lambda: not command.running(), "the command to reject a used port")
@@ -74,5 +104,7 @@ def check_start(workspace: Workspace) -> str:
         workspace.wait(lambda: len(users.events("shown")) == 2 * (stored + 1), "both users to see the stored messages and the new one")
         expect(users.events("pushed"), "nothing was pushed")
         users.process.kill()
+        if not stored:
+            break_and_restore(checkout)
         checkout.press_ctrl_c(command)
-    return "it reports a used port, listens only on loopback, keeps its messages, and leaves no process after Ctrl-C"
+    return "it reports a used port, listens only on loopback, keeps its messages, and leaves no process after faults and Ctrl-C"

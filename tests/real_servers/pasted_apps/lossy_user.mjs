@@ -15,9 +15,10 @@ globalThis.setInterval = (callback, delay) => {
 let lastPages = 0;
 globalThis.fetch = async url => {
   const response = await fetch(url);
-  // Pages of one message make the client fetch repeatedly.
-  const page = (await response.json()).slice(0, 1);
-  if (page.length === 0) lastPages++;
+  // Pages with one new message make the client fetch repeatedly. The first row is the last one shown.
+  const shownSeq = Number(new URL(url).searchParams.get('after')) + 1;
+  const page = (await response.json()).filter(entry => entry.seq <= shownSeq + 1);
+  if (page.every(entry => entry.seq <= shownSeq)) lastPages++;
   return { ok: response.ok, json: () => page };
 };
 
@@ -39,16 +40,21 @@ globalThis.WebSocket = class extends WebSocket {
 };
 
 async function join() {
-  const shown = [], before = lastPages;
-  const { send } = joinRoom(1, entry => shown.push(`${entry.seq} ${entry.sender} ${entry.text}`), () => {});
+  const shown = [], rejected = [], before = lastPages;
+  const show = entry => shown.push(`${entry.seq} ${entry.sender} ${entry.text}`);
+  const { send, client } = joinRoom(1, show, () => {}, reply => rejected.push(reply));
   await until(() => lastPages > before);
-  return { send, shown, socket: sockets.at(-1) };
+  return { send, client, shown, rejected, socket: sockets.at(-1) };
 }
 
 const writer = await join();
 assert.match(writer.socket.frames[0], /^heart-beat:10000,10000$/m);
+writer.client.publish({ destination: '/app/rooms/1', body: '{' });
+await until(() => writer.rejected.length === 1);
+const invalid = writer.send('writer', 'x'.repeat(1001));
 writer.send('writer', '안녕');
 await until(() => writer.shown.length === 1);
+assert.deepEqual(writer.rejected, [{ clientId: null, error: 'not a draft' }, { clientId: invalid.clientId, error: 'empty or too long' }]);
 console.log('acknowledged without Redis');
 
 const reader = await join();
@@ -91,4 +97,12 @@ for (const { shown } of [writer, reader]) {
   assert.deepEqual(shown, ['안녕', ...'abcdef'].map((text, index) => `${index + 1} writer ${text}`));
 }
 console.log('a resend leaves no duplicate');
+
+// Concurrent senders choose the same number, and all but one of them must take another.
+const crowd = [];
+for (let count = 0; count < 8; count++) crowd.push(await join());
+const drafts = crowd.flatMap((user, index) => [...'01234'].map(digit => user.send('crowd', `${index}.${digit}`)));
+await until(() => reader.shown.length === 7 + drafts.length);
+assert.deepEqual(reader.shown.slice(7).map(line => line.split(' ')[2]).sort(), drafts.map(draft => draft.text));
+console.log('concurrent messages have consecutive numbers');
 process.exit(0);

@@ -8,9 +8,11 @@ const plan = JSON.parse(process.argv[3]);
 const QUIET_MS = 8000;
 const { fetch } = globalThis;
 let fetchesGaps = false;
+// Until the plan turns fetching on, each fetch fails, which the client only logs.
+console.warn = () => {};
 globalThis.fetch = async (...request) => {
   if (fetchesGaps) return fetch(...request);
-  return new Response('[]');
+  return new Response('', { status: 503 });
 };
 
 // This is the client without the answer. It shows each push, and neither fetches nor resends.

@@ -35,7 +35,7 @@ def the_pasted_chat_shows_each_message_once(workspace: Workspace, lab: Lab) -> N
 
     redis.start()
     workspace.wait(receives_push, "a push through Redis", users)
-    workspace.wait_for_output(users, "^a resend leaves no duplicate")
+    workspace.wait_for_output(users, "^concurrent messages have consecutive numbers")
 
     # Linux's own keepalive timer would show two hours.
     subscriber = expect_match(r" addr=(\S+)", redis.call("CLIENT LIST TYPE pubsub"))[1]

@@ -41,7 +41,7 @@ class StoredChat:
 
     def count_missed(self, script: Script) -> int:
         """Plays the script's load and restarts in empty rooms, and returns the deliveries of stored messages that never arrived."""
-        self.chat.sql.run("DELETE FROM room_log; DELETE FROM room_seq")
+        self.chat.sql.run("DELETE FROM room_log")
         for name in self.servers:
             self.proxy.wait_for(name, "status", "UP")
 

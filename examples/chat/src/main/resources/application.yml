@@ -4,7 +4,7 @@ server.shutdown: graceful
 
 spring.datasource.url: jdbc:mysql://127.0.0.1:3307/chat
 spring.datasource.username: chat
-spring.datasource.password: chat
+spring.datasource.password: ${DB_PASSWORD:chat}
 spring.sql.init.mode: always
 # By default, a query waits forever for a MySQL host that has died.
 # These are milliseconds. Keep socketTimeout above your slowest query.

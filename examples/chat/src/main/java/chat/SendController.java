@@ -2,13 +2,15 @@ package chat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DuplicateKeyException;
+import org.springframework.messaging.converter.*;
 import org.springframework.messaging.handler.annotation.*;
 import org.springframework.messaging.simp.annotation.SendToUser;
 import org.springframework.stereotype.Controller;
 
 @Controller
 public class SendController {
+    record Rejection(String clientId, String error) {}
+
     private final RoomLog roomLog;
     private final RoomBus bus;
     private final ObjectMapper json;
@@ -22,8 +24,14 @@ public class SendController {
     // Publish the entry, and acknowledge it, only after the commit.
     @MessageMapping("/rooms/{room}")
     @SendToUser(destinations = "/topic/acks", broadcast = false)
-    RoomLog.Entry send(@DestinationVariable long room, Draft draft) {
-        var entry = storeOnce(room, draft);
+    Object send(@DestinationVariable long room, Draft draft) {
+        // Without a reply, the client would resend this draft forever.
+        if (!draft.isValid())
+            return new Rejection(draft.clientId(), "empty or too long");
+
+        // A resend returns the first entry, which is published again.
+        var entry = roomLog.store(room, draft.clientId(),
+            draft.sender(), draft.text());
         try {
             bus.publish(room, json.valueToTree(entry).toString());
         } catch (RuntimeException error) {
@@ -34,13 +42,9 @@ public class SendController {
         return entry;
     }
 
-    private RoomLog.Entry storeOnce(long room, Draft draft) {
-        try {
-            return roomLog.store(room, draft.clientId(),
-                draft.sender(), draft.text());
-        } catch (DuplicateKeyException resend) {
-            // The first attempt was stored, but perhaps not published.
-            return roomLog.find(room, draft.clientId());
-        }
+    @MessageExceptionHandler(MessageConversionException.class)
+    @SendToUser(destinations = "/topic/acks", broadcast = false)
+    Rejection rejectUnreadable() {
+        return new Rejection(null, "not a draft");
     }
 }

@@ -1,4 +1,4 @@
-import { Client } from '@stomp/stompjs';
+import { Client, TickerStrategy } from '@stomp/stompjs';
 
 /**
  * By default, stompjs exchanges heartbeats every 10 s, and reconnects
@@ -9,6 +9,9 @@ import { Client } from '@stomp/stompjs';
 export function connect(onConnect, onWebSocketClose) {
   const client = new Client({
     brokerURL: location.origin.replace('http', 'ws') + '/chat',
+    // Chromium runs a hidden tab's timers only once a minute, so Spring
+    // would close its session. A Web Worker's timers keep their pace.
+    heartbeatStrategy: TickerStrategy.Worker,
     // Otherwise, Chromium waits 60 s to close a dead connection.
     discardWebsocketOnCommFailure: true,
     // Heartbeats begin only after the server has replied to CONNECT.

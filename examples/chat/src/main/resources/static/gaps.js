@@ -1,34 +1,65 @@
 /**
- * Call catchUp after subscribing, and whenever the inbox has a gap.
+ * Call catchUp after subscribing, and check after each message.
  * @param {number} room
  * @param {ReturnType<typeof import('./inbox.js').createInbox>} inbox
  */
 export function watchGaps(room, inbox) {
   const url = `${location.origin}/rooms/${room}/messages`;
-  let fetching = false;
+  let fetching = false, again = false, loaded = false, delay = 0;
 
   async function fetchPage() {
-    const response = await fetch(`${url}?after=${inbox.lastSeq()}`,
+    // The reply starts with the last message shown. If that differs,
+    // the database was reset or restored, and its numbers went back.
+    const { seq, clientId } = inbox.last();
+    const response = await fetch(`${url}?after=${seq - 1}`,
       { signal: AbortSignal.timeout(5000) });
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
-    return response.json();
+
+    /** @type {import('./inbox.js').Entry[]} */
+    const page = await response.json();
+    if (clientId && page[0]?.clientId !== clientId) {
+      inbox.reset();
+      again = true;
+      return;
+    }
+    for (const entry of page) {
+      inbox.receive({ ...entry, fetched: loaded });
+      if (entry.seq > seq) again = true;
+    }
+    // The history that the user finds on joining is not marked.
+    if (!again) loaded = true;
   }
 
   async function catchUp() {
+    // A request in flight may be too old to contain the new gap.
+    again = true;
     if (fetching) return;
     fetching = true;
-    try {
-      for (let page; (page = await fetchPage()).length; ) {
-        page.forEach(inbox.receive);
-      }
-    } catch (error) {
-      // The next push or the timer tries again.
-      console.warn(error);
+    while (again) {
+      again = false;
+      // After a failure, the next push or the timer tries again.
+      await fetchPage().catch(console.warn);
     }
     fetching = false;
   }
 
+  // Most gaps are two pushes that swapped places, so wait before
+  // fetching. The jitter keeps a whole room from fetching at once.
+  function check() {
+    if (delay || !inbox.hasGap()) return;
+    delay = setTimeout(() => {
+      delay = 0;
+      if (inbox.hasGap()) catchUp();
+    }, 500 + Math.random() * 500);
+  }
+
   // In a quiet room, no later push reveals that one was missed.
   const timer = setInterval(catchUp, 30000);
-  return { catchUp, stop: () => clearInterval(timer) };
+
+  function stop() {
+    clearInterval(timer);
+    clearTimeout(delay);
+  }
+
+  return { catchUp, check, stop };
 }

@@ -1,4 +1,7 @@
-/** @typedef {{clientId: string, sender: string, text: string}} Draft */
+/**
+ * @typedef {{clientId: string, sender: string, text: string,
+ *   tries: number}} Draft
+ */
 
 /**
  * Resends each draft until its ack arrives. Only the oldest is in
@@ -16,13 +19,15 @@ export function createOutbox(post) {
     // Backoff and jitter keep resends from overloading a slow server.
     timer = setTimeout(resend, wait * (1 + Math.random() / 2),
       Math.min(2 * wait, 16000));
+    drafts[0].tries++;
     post(drafts[0]);
   }
 
   /** @type {(sender: string, text: string) => Draft} */
   function add(sender, text) {
     // randomUUID needs HTTPS or localhost.
-    const draft = { clientId: crypto.randomUUID(), sender, text };
+    const clientId = crypto.randomUUID();
+    const draft = { clientId, sender, text, tries: 0 };
     drafts.push(draft);
     if (drafts.length === 1) resend();
     return draft;

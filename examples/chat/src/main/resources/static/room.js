@@ -7,22 +7,26 @@ import { createOutbox } from './outbox.js';
  * @param {number} room
  * @param {(entry: import('./inbox.js').Entry) => void} show
  * @param {(online: boolean) => void} showStatus
+ * @param {(reply: {clientId: string, error: string}) => void} onReject
+ * @param {() => void} onReset Removes the messages from the screen.
  */
-export function joinRoom(room, show, showStatus) {
-  const inbox = createInbox(0, show);
+export function joinRoom(room, show, showStatus,
+    onReject = console.error, onReset = () => location.reload()) {
+  const inbox = createInbox(0, show, onReset);
   const gaps = watchGaps(room, inbox);
-  const outbox = createOutbox(draft => {
+  const outbox = createOutbox(({ clientId, sender, text }) => {
     if (!client.connected) return;
     client.publish({ destination: `/app/rooms/${room}`,
-      body: JSON.stringify(draft) });
+      body: JSON.stringify({ clientId, sender, text }) });
   });
 
-  /** @param {{body: string}} frame A push or an ack. */
+  /** @param {{body: string}} frame A push, an ack or a rejection. */
   function onMessage(frame) {
     const entry = JSON.parse(frame.body);
     outbox.acknowledge(entry.clientId);
+    if (entry.error) return onReject(entry);
     inbox.receive(entry);
-    if (inbox.hasGap()) gaps.catchUp();
+    gaps.check();
   }
 
   const client = connect(() => {
@@ -39,5 +43,5 @@ export function joinRoom(room, show, showStatus) {
     return client.deactivate();
   }
 
-  return { send: outbox.add, leave };
+  return { send: outbox.add, leave, client };
 }
