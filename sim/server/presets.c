@@ -22,6 +22,12 @@
 #define BACKLOG_OF_SOMAXCONN   1000000u /* listen() reduces it to net.core.somaxconn. */
 #define LOOPS_AUTO             0u
 #define REACTOR_MIN_LOOPS      4u
+#define NETTY_SERVICE_NS       (239 * US_NS)
+
+/* Tomcat has the default of 1 ms, most of which is assumed for the application's own work. WebFlux
+ * does the same work, and its framework costs 10 us less near saturation (TRUTH ws.request-cost).
+ */
+#define WEBFLUX_SERVICE_NS (990 * US_NS)
 
 const struct preset server_presets[] = {
     /* maxThreads, maxConnections and acceptCount are Tomcat's defaults: ws.tomcat.maxconnections,
@@ -60,7 +66,7 @@ const struct preset server_presets[] = {
     ROW(NETTY, CONN_MEMORY, 2468),
     ROW(NETTY, BASE_HEAP, 4299162),
     ROW(NETTY, BASE_MEMORY, 122 * MIB),
-    ROW(NETTY, SERVICE, 239 * US_NS),
+    ROW(NETTY, SERVICE, NETTY_SERVICE_NS),
     ROW(NETTY, MESSAGE_COST, 2000),
     ROW(NETTY, DELIVERY_COST, 6600),
     /* ws.mem-per-conn.node (4.2 MiB without a connection); one loop; a backlog of 511,
@@ -91,7 +97,7 @@ const struct preset server_presets[] = {
     ROW(THREAD_PER_CONNECTION, BASE_MEMORY, 140 * MIB),
     ROW(THREAD_PER_CONNECTION, MESSAGE_COST, 19000),
     ROW(THREAD_PER_CONNECTION, DELIVERY_COST, 5600),
-    /* Spring Boot 3.5.6 on Reactor Netty: ws.webflux.  The CPU times and base_memory
+    /* Spring Boot 3.5.6 on Reactor Netty: ws.webflux.  The CPU times of messages and base_memory
      * were not measured, so they are those of bare Netty, and base_heap is Tomcat's. */
     ROW(WEBFLUX, MODEL, SERVER_EVENTLOOP),
     ROW(WEBFLUX, LOOPS, LOOPS_AUTO),
@@ -105,7 +111,7 @@ const struct preset server_presets[] = {
     ROW(WEBFLUX, CONN_MEMORY, 8500),
     ROW(WEBFLUX, BASE_HEAP, 17406362),
     ROW(WEBFLUX, BASE_MEMORY, 122 * MIB),
-    ROW(WEBFLUX, SERVICE, 239 * US_NS),
+    ROW(WEBFLUX, SERVICE, WEBFLUX_SERVICE_NS),
     ROW(WEBFLUX, MESSAGE_COST, 2000),
     ROW(WEBFLUX, DELIVERY_COST, 6600),
     /* Spring Boot 3.5.16 with STOMP and the simple broker, on Tomcat with the values above.  The
@@ -180,6 +186,16 @@ uint64_t server_http_connection_bytes(const struct world *world, uint32_t id)
     const bool is_preset = (stack == STACK_TOMCAT && bytes == TOMCAT_WEBSOCKET_BYTES) ||
                            (stack == STACK_STOMP && bytes == STOMP_WEBSOCKET_BYTES);
     return is_preset ? TOMCAT_HTTP_BYTES : bytes;
+}
+
+uint64_t server_upgrade_ns(const struct world *world, uint32_t id)
+{
+    /* WebFlux's preset includes a controller's work, which a handshake does not do. A service= of
+     * the user's own applies to every request. */
+    const uint64_t service_ns = parameter_get(world, id, SERVER_SERVICE);
+    if (parameter_get(world, id, SERVER_STACK) == STACK_WEBFLUX && service_ns == WEBFLUX_SERVICE_NS)
+        return NETTY_SERVICE_NS;
+    return service_ns;
 }
 
 uint64_t server_long_poll_bytes(const struct world *world, uint32_t id)

@@ -578,6 +578,8 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 
 /* Returns the heap of a connection that is not a WebSocket. */
 uint64_t server_http_connection_bytes(const struct world *world, uint32_t id);
+/* Returns the mean CPU time of a WebSocket handshake. */
+uint64_t server_upgrade_ns(const struct world *world, uint32_t id);
 /* The heap of a connection whose request is waiting. Tomcat keeps that request's buffers. */
 uint64_t server_long_poll_bytes(const struct world *world, uint32_t id);
 

@@ -106,9 +106,8 @@ void work_away(struct world *world, uint32_t id, uint32_t job)
 }
 
 /* A time that takes this long, always or on average. */
-static inline uint64_t time_drawn(struct world *world, uint32_t id, enum server_parameter parameter)
+static inline uint64_t time_drawn(struct world *world, uint32_t id, uint64_t mean_ns)
 {
-    uint64_t mean_ns = parameter_get(world, id, parameter);
     if (parameter_get(world, id, SERVER_SERVICE_DISTRIBUTION) == SERVER_CONSTANT)
         return mean_ns;
     struct stream *draws = &server_of(world, id)->services;
@@ -137,8 +136,11 @@ HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
     case WS_POSITION: /* as a message to one */
         return parameter_get(world, id, SERVER_MESSAGE_COST) +
                parameter_get(world, id, SERVER_DELIVERY_COST);
+    case WS_UPGRADE:
+        return warmup_cost(world, id, time_drawn(world, id, server_upgrade_ns(world, id)));
     default:
-        return warmup_cost(world, id, time_drawn(world, id, SERVER_SERVICE));
+        return warmup_cost(world, id,
+                           time_drawn(world, id, parameter_get(world, id, SERVER_SERVICE)));
     }
 }
 
@@ -407,7 +409,8 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
         fanout_write(world, id, job);
         return;
     }
-    uint64_t external_ns = asks_health(j) ? 0 : time_drawn(world, id, SERVER_EXTERNAL);
+    uint64_t external_ns =
+        asks_health(j) ? 0 : time_drawn(world, id, parameter_get(world, id, SERVER_EXTERNAL));
     if (j->type != WS_TEXT)
         external_ns += injected_fault_delay(world, id);
     struct payload payload = {.u32 = {job}};
