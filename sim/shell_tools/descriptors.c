@@ -4,11 +4,28 @@
 #include "sim/balancer/balancer.h"
 #include "sim/server/server.h"
 #include "sim/shell_tools/file_tree.h"
+#include "sim/shell_tools/programs.h"
 
 #define DESCRIPTOR_STANDARD_STREAMS 3u
 #define SYSTEMD_SOFT_NOFILE         1024u
 #define SYSTEMD_HARD_NOFILE         524288u
 #define REDIS_UNIT_NOFILE           65535u
+
+#define LSOF_ITEMS_MAX 16u
+
+/* One -c, one -i, or one number of a -p. */
+struct lsof_item {
+    char option;
+    char value[NAME_BYTES]; /* For -i, it lists the ports, or is "" for all of them. */
+    bool is_found;
+};
+
+/* lsof lists a file that any item matches. With -a, one item of each option must match. */
+struct lsof_selection {
+    struct lsof_item items[LSOF_ITEMS_MAX];
+    unsigned count;
+    const char *states; /* The list after -sTCP:, or NULL. It applies to every socket. */
+};
 
 /* The simulator has no descriptors, so the sockets are numbered in listing order after the
  * standard streams. */
@@ -17,8 +34,7 @@ struct descriptor_walk {
     const struct shell_options *options;
     struct process process;
     uint32_t next_fd;
-    const char *port; /* The port of `lsof -i :PORT`, or "". */
-    const char *state;
+    struct lsof_selection *selection;
     uint64_t rows, process_rows;
 };
 
@@ -95,10 +111,14 @@ void descriptors_append_limits(const struct shell_run *run, const struct process
     static const char row[] = "{-25} {-20} {-20} {-10}\n";
     const uint64_t limit = descriptor_limit(run->world, process);
     const uint64_t tasks = parameter_get(run->world, run->machine, MACHINE_RAM) >> 18;
+    /* A JVM and Node.js raise their soft limit to the hard one when they start. */
+    const bool raises_own_limit =
+        process->component != 0 && (shell_is_java_app(run->world, process->component) ||
+                                    shell_is_node_app(run->world, process->component));
     struct shell_cell soft = N(limit), hard = N(limit);
     if (limit == UINT64_MAX) {
         soft = hard = (struct shell_cell)W("unlimited");
-    } else if (limit == 0 || limit == SYSTEMD_SOFT_NOFILE) {
+    } else if (limit == 0 || (limit == SYSTEMD_SOFT_NOFILE && !raises_own_limit)) {
         soft.number = SYSTEMD_SOFT_NOFILE;
         hard.number = SYSTEMD_HARD_NOFILE;
     }
@@ -119,6 +139,50 @@ static void lsof_append_address(struct text *text, const char *address, const ch
     text_printf(text, "%s%s", str_equals(address, "0.0.0.0:") ? "*:" : address, port);
 }
 
+/* A state after ^ is excluded. */
+static bool lsof_state_is_listed(const char *states, const char *state)
+{
+    char excluded[32];
+    if (states == NULL)
+        return true;
+    text_printf(&TEXT(excluded), "^%s", state);
+    if (states[0] == '^')
+        return !shell_is_one_of(excluded, states);
+    return shell_is_one_of(state, states);
+}
+
+static bool lsof_item_matches(const struct lsof_item *item, const struct process *process,
+                              const struct ss_row *row)
+{
+    uint64_t pid = 0;
+    if (item->option == 'c')
+        return strncmp(process->name, item->value, strlen(item->value)) == 0;
+    if (item->option == 'p')
+        return shell_parse_number(item->value, UINT32_MAX, &pid) && pid == process->pid;
+    return item->value[0] == 0 || shell_is_one_of(row->words[SS_LOCAL_PORT], item->value) ||
+           shell_is_one_of(row->words[SS_PEER_PORT], item->value);
+}
+
+/* Returns true if the socket is listed, and then marks the items that it matches as found. */
+static bool lsof_select(const struct descriptor_walk *walk, const struct ss_row *row)
+{
+    struct lsof_selection *selection = walk->selection;
+    uint32_t given = 0, matched = 0; /* These have a bit for each option's letter. */
+    for (unsigned i = 0; i < selection->count; i++) {
+        const uint32_t bit = 1u << (selection->items[i].option - 'a');
+        given |= bit;
+        if (lsof_item_matches(&selection->items[i], &walk->process, row))
+            matched |= bit;
+    }
+    if (matched != given && (matched == 0 || walk->options->values['a']))
+        return false;
+
+    for (unsigned i = 0; i < selection->count; i++)
+        selection->items[i].is_found |=
+            lsof_item_matches(&selection->items[i], &walk->process, row);
+    return true;
+}
+
 static void lsof_visit_socket(void *user, const struct ss_row *row)
 {
     struct descriptor_walk *walk = user;
@@ -126,9 +190,7 @@ static void lsof_visit_socket(void *user, const struct ss_row *row)
     const uint32_t fd = walk->next_fd++;
     char state[24];
     shell_append_socket_state(&TEXT(state), row);
-    if ((*walk->port != 0 && !str_equals(walk->port, row->words[SS_LOCAL_PORT]) &&
-         !str_equals(walk->port, row->words[SS_PEER_PORT])) ||
-        (walk->state != NULL && !text_same_key(walk->state, state)))
+    if (!lsof_state_is_listed(walk->selection->states, state) || !lsof_select(walk, row))
         return;
 
     const bool is_first = walk->rows++ == 0, is_first_of_process = walk->process_rows++ == 0;
@@ -149,18 +211,52 @@ static void lsof_visit_socket(void *user, const struct ss_row *row)
     text_printf(text, " (%s)\n", state);
 }
 
-/* Reads the address after -i, which may be a word of its own: [4][TCP][:PORT]. */
-static bool lsof_parse_address(const char *word, struct descriptor_walk *walk)
+static bool lsof_add_item(struct lsof_selection *selection, char option, const char *value)
+{
+    if (selection->count == LSOF_ITEMS_MAX)
+        return false;
+    struct lsof_item *item = &selection->items[selection->count++];
+    item->option = option;
+    text_add(&TEXT(item->value), value);
+    return true;
+}
+
+/* Reads the address after -i, which may be a word of its own: [4][TCP][:PORT,PORT]. */
+static bool lsof_parse_address(const char *word, struct lsof_selection *selection)
 {
     word += strspn(word, "4");
     word += strspn(word, "TCPtcp");
-    walk->port = word + (*word == ':');
-    return walk->port[strspn(walk->port, "0123456789")] == 0;
+    word += *word == ':';
+    return word[strspn(word, "0123456789,")] == 0 && lsof_add_item(selection, 'i', word);
+}
+
+static bool lsof_parse_pids(const char *list, struct lsof_selection *selection)
+{
+    char pid[16];
+    if (list[0] == 0 || list[strspn(list, "0123456789,")] != 0)
+        return false;
+    while (text_list_next(&list, pid, sizeof pid))
+        if (!lsof_add_item(selection, 'p', pid))
+            return false;
+    return true;
+}
+
+static bool lsof_parse_value(char option, const char *value, struct lsof_selection *selection)
+{
+    if (option == 's' && strchr(value, ':') != NULL) {
+        selection->states = strchr(value, ':') + 1;
+        return true;
+    }
+    if (option == 'c') /* Exclusions and regular expressions are not supported. */
+        return strchr("^/", value[0]) == NULL && lsof_add_item(selection, 'c', value);
+    if (option == 'p')
+        return lsof_parse_pids(value, selection);
+    return option == 'i' && lsof_parse_address(value, selection);
 }
 
 /* -i takes an optional value, which the shared parser does not allow. */
 static bool lsof_parse(const struct command *words, struct shell_options *options,
-                       struct descriptor_walk *walk)
+                       struct lsof_selection *selection)
 {
     for (unsigned i = 1; i < words->count; i++) {
         const char *at = command_word(words, i), *next = command_word(words, i + 1);
@@ -174,11 +270,7 @@ static bool lsof_parse(const struct command *words, struct shell_options *option
         const char *value = at + 1;
         if (*value == 0 && *next != 0 && *next != '-')
             value = command_word(words, ++i);
-        if (*at == 's' && strchr(value, ':') != NULL)
-            walk->state = strchr(value, ':') + 1;
-        else if (*at == 'p' || *at == 'c')
-            options->values[(unsigned char)*at] = value;
-        else if (*at != 'i' || !lsof_parse_address(value, walk))
+        if (!lsof_parse_value(*at, value, selection))
             return false;
     }
     return true;
@@ -188,20 +280,21 @@ static bool lsof_parse(const struct command *words, struct shell_options *option
 bool shell_lsof(const struct shell_run *run)
 {
     struct shell_options options = {0};
-    struct descriptor_walk walk = {.run = run, .options = &options, .port = ""};
-    uint64_t pid = 0;
-    if (!lsof_parse(run->words, &options, &walk) ||
-        !shell_parse_number(options.values['p'], UINT32_MAX, &pid))
+    struct lsof_selection selection = {0};
+    struct descriptor_walk walk = {.run = run, .options = &options, .selection = &selection};
+    if (!lsof_parse(run->words, &options, &selection))
         return false;
 
-    const char *name = options.values['c'] != NULL ? options.values['c'] : "";
     while (shell_process_after(run, (struct process_order){0}, &walk.process)) {
         walk.next_fd = DESCRIPTOR_STANDARD_STREAMS;
         walk.process_rows = 0;
-        if ((pid == 0 || pid == walk.process.pid) &&
-            strncmp(walk.process.name, name, strlen(name)) == 0)
-            shell_each_open_socket(run, walk.process.pid, lsof_visit_socket, &walk);
+        shell_each_open_socket(run, walk.process.pid, lsof_visit_socket, &walk);
     }
+
+    /* lsof fails if any item that it was asked for is missing. */
     run->error->exit_status = walk.rows == 0;
+    for (unsigned i = 0; i < selection.count; i++)
+        if (!selection.items[i].is_found)
+            run->error->exit_status = 1;
     return true;
 }

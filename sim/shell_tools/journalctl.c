@@ -20,6 +20,7 @@ struct journal {
     int64_t since_ns, until_ns;
     enum log_severity min_severity;
     bool omits_prefix;                                 /* -o cat */
+    bool is_reversed;                                  /* -r */
     struct journal_entry entries[JOURNAL_ENTRIES + 1]; /* The newest comes first. */
     size_t count;
 };
@@ -135,35 +136,42 @@ static void journal_render(const struct shell_run *run, struct journal_entry ent
         text_printf(message, "%s\n", line.words);
 }
 
+static void journal_append_line(const struct journal *journal, size_t index, const char *writer,
+                                const char *line)
+{
+    const struct shell_run *run = journal->run;
+    if (!journal->omits_prefix) {
+        shell_append_date(run->text, "%b %d %H:%M:%S ", journal->entries[index].time_ns);
+        text_printf(run->text, "%s %s: ", component_at(run->world, run->machine)->name, writer);
+    }
+    text_printf(run->text, "%.*s\n", (int)strcspn(line, "\n"), line);
+}
+
 /* Appends at most the entry's last `max_lines` lines, and returns how many it has. The journal
- * drops empty lines. */
+ * drops empty lines, and stores each other line by itself, so -r reverses them too. */
 static uint64_t journal_append_entry(const struct journal *journal, size_t index,
                                      uint64_t max_lines)
 {
-    const struct shell_run *run = journal->run;
     char writer[NAME_BYTES + 16], message[JOURNAL_ENTRY_BYTES];
-    journal_render(run, journal->entries[index], &TEXT_CLEARED(writer), &TEXT_CLEARED(message));
+    journal_render(journal->run, journal->entries[index], &TEXT_CLEARED(writer),
+                   &TEXT_CLEARED(message));
 
+    uint16_t starts[JOURNAL_ENTRY_BYTES / 2];
     uint64_t count = 0;
     for (const char *at = message; *(at += strspn(at, "\n")) != 0; at += strcspn(at, "\n"))
-        count++;
+        starts[count++] = (uint16_t)(at - message);
 
-    uint64_t left = count;
-    for (const char *at = message; *(at += strspn(at, "\n")) != 0; at += strcspn(at, "\n")) {
-        if (left-- > max_lines)
-            continue;
-        if (!journal->omits_prefix) {
-            shell_append_date(run->text, "%b %d %H:%M:%S ", journal->entries[index].time_ns);
-            text_printf(run->text, "%s %s: ", component_at(run->world, run->machine)->name, writer);
-        }
-        text_printf(run->text, "%.*s\n", (int)strcspn(at, "\n"), at);
+    const uint64_t shown = min_u64(count, max_lines);
+    for (uint64_t i = 0; i < shown; i++) {
+        const uint64_t line = journal->is_reversed ? count - 1 - i : count - shown + i;
+        journal_append_line(journal, index, writer, message + starts[line]);
     }
     return count;
 }
 
 /* Appends the last lines of the newest `max_entries` entries. */
 static void journal_append_tail(const struct journal *journal, size_t max_entries,
-                                uint64_t max_lines, bool newest_first)
+                                uint64_t max_lines)
 {
     size_t count = 0;
     uint64_t oldest_lines = 0;
@@ -173,7 +181,7 @@ static void journal_append_tail(const struct journal *journal, size_t max_entrie
     }
 
     for (size_t i = 0; i < count; i++) {
-        const size_t index = newest_first ? i : count - 1 - i;
+        const size_t index = journal->is_reversed ? i : count - 1 - i;
         journal_append_entry(journal, index, index + 1 == count ? oldest_lines : UINT64_MAX);
     }
 }
@@ -191,7 +199,7 @@ void journal_append_status_lines(const struct shell_run *run, uint32_t unit, uin
     while (start > 0 && events[--start].type != UNIT_STARTED)
         continue;
     if (start < 2 || events[start - 1].type != UNIT_RESTART_SCHEDULED) {
-        journal_append_tail(&journal, journal.count, max_lines, false);
+        journal_append_tail(&journal, journal.count, max_lines);
         return;
     }
 
@@ -208,7 +216,7 @@ void journal_append_status_lines(const struct shell_run *run, uint32_t unit, uin
         max_lines -= min_u64(max_lines, journal_append_entry(&journal, i, max_lines));
         newer = i;
     }
-    journal_append_tail(&journal, newer, max_lines, false);
+    journal_append_tail(&journal, newer, max_lines);
 }
 
 static bool journal_parse_priority(const char *word, enum log_severity *severity)
@@ -256,6 +264,7 @@ bool shell_journalctl(const struct shell_run *run)
     if (!journal_parse_time(run, flags['S'], &journal.since_ns) ||
         !journal_parse_time(run, flags['U'], &journal.until_ns))
         return true;
+    journal.is_reversed = flags['r'] != NULL;
     journal.omits_prefix = flags['o'] && str_equals(flags['o'], "cat");
     if (flags['u'])
         journal.unit = service_find_unit(run, flags['u']);
@@ -271,7 +280,7 @@ bool shell_journalctl(const struct shell_run *run)
     }
     if (!flags['u'] || journal.unit != 0)
         journal_collect(&journal);
-    journal_append_tail(&journal, journal.count, lines, flags['r'] != NULL);
+    journal_append_tail(&journal, journal.count, lines);
     if (journal.count == 0 && !shows_boot)
         text_add(run->text, "-- No entries --\n");
     return true;

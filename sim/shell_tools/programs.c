@@ -17,6 +17,11 @@ bool shell_is_java_app(const struct world *world, uint32_t id)
     return server_stack_is_java(program_stack(world, id));
 }
 
+bool shell_is_node_app(const struct world *world, uint32_t id)
+{
+    return program_stack(world, id) == STACK_NODE;
+}
+
 /* An app ends without an error only after SIGTERM, for which a JVM exits with 128 + 15. */
 unsigned shell_exited(const struct world *world, uint32_t id)
 {
@@ -62,7 +67,7 @@ void shell_append_command_line(struct text *text, const struct world *world, uin
         text_add(text, ": master process /usr/sbin/nginx -g daemon on; master_process on;");
     else if (shell_is_java_app(world, id))
         append_java_arguments(text, world, id);
-    else if (program_stack(world, id) == STACK_NODE)
+    else if (shell_is_node_app(world, id))
         text_printf(text, " %s.js", service->name);
     else if (service->kind == KIND_STORE || service->kind == KIND_SENTINEL)
         text_printf(text, " *:%u", component_port(world, id));

@@ -15,6 +15,7 @@ void shell_append_jar(struct text *text, const struct world *world, uint32_t id,
 /* Appends each of the JVM's options after a space. */
 void shell_append_java_options(struct text *text, const struct world *world, uint32_t id);
 bool shell_is_java_app(const struct world *world, uint32_t id);
+bool shell_is_node_app(const struct world *world, uint32_t id);
 /* Returns the last exit status plus 1, or 0 after a signal, as the real program reports it. */
 unsigned shell_exited(const struct world *world, uint32_t id);
 

@@ -39,6 +39,49 @@ static void the_journal_says_why_a_process_died(void **state)
                     rows);
 }
 
+static void a_reversed_journal_reverses_every_line(void **state)
+{
+    static const char *const rows[][2] = {
+        {"systemctl kill -s KILL chat; sleep 1; journalctl -u chat -o cat -r -n 2",
+         "chat.service: Failed with result 'signal'.\n"
+         "chat.service: Main process exited, code=killed, status=9/KILL\n"},
+        {"journalctl -u chat -o cat -r | head -1", "chat.service: Failed with result 'signal'.\n"}};
+    (void)state;
+    ASSERT_DIALOGUE("machine redis-1\n" APP "\n", rows);
+}
+
+/* The selections and exit statuses are those of lsof 4.95. */
+static void lsof_combines_its_options_with_or(void **state)
+{
+#define PORTS " | grep -o ':[0-9]* '"
+    static const char *const rows[][2] = {
+        {"lsof -nP -c java -i :6379" PORTS, ":8080 \n:6379 \n"},
+        {"lsof -nP -a -c java -i :6379 || echo none", "none\n"},
+        {"lsof -nP -a -c java -i" PORTS, ":8080 \n"},
+        {"lsof -nP -a -i :8080 -i :6379" PORTS, ":8080 \n:6379 \n"},
+        {"lsof -nP -i :6379,8080" PORTS, ":8080 \n:6379 \n"},
+        {"lsof -nP -c redis -p $(pgrep java)" PORTS, ":8080 \n:6379 \n"},
+        {"lsof -nP -c java -c redis -sTCP:ESTABLISHED,LISTEN" PORTS, ":8080 \n:6379 \n"},
+        {"lsof -nP -c java -i :6379 -sTCP:^LISTEN || echo none", "none\n"},
+        {"lsof -t -c java -c absent || echo incomplete", "*\nincomplete\n"}};
+    (void)state;
+    ASSERT_DIALOGUE("machine redis-1\n" APP "\nadd store cache on redis-1\n", rows);
+}
+
+/* OpenJDK 17 and Node.js both raise their soft limit to the hard one. */
+static void a_runtime_has_equal_limits_on_open_files(void **state)
+{
+    static const char *const rows[][2] = {
+        {"grep 'open files' /proc/$(pgrep java)/limits",
+         "Max open files            1024                 1024  *"},
+        {"grep 'open files' /proc/$(pgrep node)/limits",
+         "Max open files            1024                 1024  *"}};
+    (void)state;
+    ASSERT_DIALOGUE("machine redis-1\n" APP "nofile=1024\n"
+                    "add server web on redis-1 stack=node nofile=1024\n",
+                    rows);
+}
+
 static void the_journal_keeps_the_levels_of_an_app(void **state)
 {
     static const char *const rows[][2] = {
@@ -164,6 +207,9 @@ static void advice_fits_the_programs_of_the_host(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_journal_says_why_a_process_died),
+                                       cmocka_unit_test(a_reversed_journal_reverses_every_line),
+                                       cmocka_unit_test(lsof_combines_its_options_with_or),
+                                       cmocka_unit_test(a_runtime_has_equal_limits_on_open_files),
                                        cmocka_unit_test(the_journal_keeps_the_levels_of_an_app),
                                        cmocka_unit_test(systemd_waits_for_a_redis_that_cannot_save),
                                        cmocka_unit_test(files_have_dates_and_grep_reads_several),
