@@ -22,6 +22,13 @@ const char *failure_strerror(enum tcp_failure failure)
     return description != NULL ? description : socket_errors[TCP_REFUSED].description;
 }
 
+unsigned failure_errno(enum tcp_failure failure)
+{
+    if (socket_errors[failure].description == NULL)
+        return socket_errors[TCP_REFUSED].number;
+    return socket_errors[failure].number;
+}
+
 static void append_host_and_port(const struct world *world, uint32_t to, struct text *text)
 {
     /* Every failed request gets here, so this avoids the cost of a format string. */

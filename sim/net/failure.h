@@ -9,6 +9,8 @@
 
 /* Returns the text of strerror(). A failure that has no errno counts as a refused connection. */
 const char *failure_strerror(enum tcp_failure failure);
+/* Returns the number that belongs to that text. */
+unsigned failure_errno(enum tcp_failure failure);
 /* `refusal` is REFUSED_CONNECT if connecting failed. `response` is the error response, or NULL if
  * there was none. Call this before releasing the socket, which holds the details of the failure. */
 void failure_log(struct world *world, uint32_t id, const struct connector *connector,

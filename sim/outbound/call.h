@@ -40,7 +40,8 @@ struct calls {
     uint32_t event;
     uint32_t lettuce_has_work;
     ref lettuce;              /* Lettuce's state, or 0 until redis_client=lettuce is set. */
-    uint16_t read_mode;       /* enum read_mode */
+    uint8_t read_mode;        /* enum read_mode */
+    uint8_t uses_web_client;  /* The owner sets this if it makes HTTP calls with WebClient. */
     uint8_t is_java;          /* The owner sets this, so that failures are logged as exceptions. */
     uint8_t uses_redisson;    /* One of Redisson's parameters is set. */
     uint64_t started, failed; /* Calls with CALL_COUNTED. */

@@ -172,18 +172,21 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
         connection->state == CONNECTION_IS_OPENING ? REFUSED_CONNECT : REFUSED_BROKEN;
     mitigations_note_cause(
         world, id, failure_cause_of_connection(world, id, &connection->connector, REASON_CLOSED));
+    const bool is_orphaned = connection->state == CONNECTION_IS_BUSY && connection->is_redis &&
+                             redisson_awaits_timeout(world, id, connection->call);
+    /* Only the socket knows why it has failed, so the log comes first. */
+    if (connection->call != 0 && !is_orphaned)
+        exception_log_connection(world, id, connection, refusal, NULL);
+
     if (!closed)
         connection->connector.socket = 0;
-    if (connection->state == CONNECTION_IS_BUSY && connection->is_redis &&
-        redisson_awaits_timeout(world, id, connection->call)) {
+    if (is_orphaned) {
         const uint32_t target = connection->target;
         outgoing_call_at(world, id, connection->call)->state = ATTEMPT_ORPHANED;
         call_connection_close(world, id, index);
         call_cluster_refresh(world, id, target);
         return false;
     }
-    if (connection->call != 0)
-        exception_log_connection(world, id, connection, refusal, NULL);
     return connection_fail(world, id, index, refusal, result);
 }
 

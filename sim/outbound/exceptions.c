@@ -8,6 +8,7 @@
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 #include "sim/net/resp.h"
+#include "sim/outbound/state.h"
 
 #define EXCEPTION_BYTES 256
 
@@ -112,46 +113,115 @@ static void exception_append_redisson(struct text *text, const struct world *wor
     }
 }
 
-/* RestTemplate has a nested class for each common status. The response's body is left out. */
-static void exception_append_http_status(struct text *text, unsigned status, const char *url)
-{
-    static const struct {
-        unsigned status;
-        const char *nested_class, *reason;
-    } rows[] = {{400, "$BadRequest", "Bad Request"},
-                {401, "$Unauthorized", "Unauthorized"},
-                {403, "$Forbidden", "Forbidden"},
-                {404, "$NotFound", "Not Found"},
-                {409, "$Conflict", "Conflict"},
-                {429, "$TooManyRequests", "Too Many Requests"},
-                {500, "$InternalServerError", "Internal Server Error"},
-                {502, "$BadGateway", "Bad Gateway"},
-                {503, "$ServiceUnavailable", "Service Unavailable"},
-                {504, "$GatewayTimeout", "Gateway Timeout"},
-                {0, "", ""}};
-    size_t row = 0;
-    while (rows[row].status != 0 && rows[row].status != status)
-        row++;
+/* --- HTTP ------------------------------------------------------------------------------------- */
 
-    text_printf(text, "Http%sErrorException%s: %u %s on GET request for \"%s\"",
-                status < 500 ? "Client" : "Server", rows[row].nested_class, status,
-                rows[row].reason, url);
+/* RestTemplate and WebClient have a nested class for each common status. */
+static const struct exception_status {
+    unsigned status;
+    const char *nested_class, *reason;
+} exception_statuses[] = {{400, "$BadRequest", "Bad Request"},
+                          {401, "$Unauthorized", "Unauthorized"},
+                          {403, "$Forbidden", "Forbidden"},
+                          {404, "$NotFound", "Not Found"},
+                          {409, "$Conflict", "Conflict"},
+                          {429, "$TooManyRequests", "Too Many Requests"},
+                          {500, "$InternalServerError", "Internal Server Error"},
+                          {502, "$BadGateway", "Bad Gateway"},
+                          {503, "$ServiceUnavailable", "Service Unavailable"},
+                          {504, "$GatewayTimeout", "Gateway Timeout"},
+                          {0, "", ""}};
+
+static const struct exception_status *exception_status_of(const struct message *response)
+{
+    const struct exception_status *row = exception_statuses;
+    while (row->status != 0 && row->status != response->http.status)
+        row++;
+    return row;
 }
 
-static void exception_append_http(struct text *text, const struct world *world,
-                                  const struct connector *connector, enum refusal refusal,
-                                  const struct message *response)
+static void exception_append_url(struct text *text, const struct world *world,
+                                 const struct connector *connector)
+{
+    text_printf(text, "http://%s:%u/", exception_host(world, connector),
+                component_port(world, connector->to));
+}
+
+/* The response's body is left out. */
+static void exception_append_rest_template(struct text *text, const struct world *world,
+                                           const struct connector *connector, enum refusal refusal,
+                                           const struct message *response)
 {
     char url[NAME_BYTES + 16];
-    text_printf(&TEXT(url), "http://%s:%u/", exception_host(world, connector),
-                component_port(world, connector->to));
+    exception_append_url(&TEXT(url), world, connector);
 
     text_add(text, "org.springframework.web.client.");
-    if (response == NULL)
+    if (response == NULL) {
         text_printf(text, "ResourceAccessException: I/O error on GET request for \"%s\": %s", url,
                     exception_socket_message(world, connector, refusal));
+        return;
+    }
+    const unsigned status = response->http.status;
+    text_printf(text, "Http%sErrorException%s: %u %s on GET request for \"%s\"",
+                status < 500 ? "Client" : "Server", exception_status_of(response)->nested_class,
+                status, exception_status_of(response)->reason, url);
+}
+
+/* These are the messages of Netty's epoll transport, which Reactor Netty uses on Linux. */
+static void exception_append_netty(struct text *text, const struct world *world,
+                                   const struct connector *connector, enum refusal refusal,
+                                   uint64_t timeout_ns)
+{
+    enum tcp_failure failure = TCP_FINE;
+    if (connector->socket != 0 && !quic_is(connector->socket))
+        failure = tcp_failure(world, connector->socket);
+
+    if (refusal != REFUSED_CONNECT) {
+        if (failure == TCP_FINE)
+            text_add(text, "Connection prematurely closed BEFORE response");
+        else
+            text_printf(text, "recvAddress(..) failed with error(-%u): %s", failure_errno(failure),
+                        failure_strerror(failure));
+        return;
+    }
+
+    if (failure == TCP_FINE)
+        text_printf(text, "connection timed out after %u ms: ", (unsigned)(timeout_ns / MS_NS));
     else
-        exception_append_http_status(text, response->http.status, url);
+        text_printf(text, "finishConnect(..) failed with error(-%u): %s: ", failure_errno(failure),
+                    failure_strerror(failure));
+    exception_append_address(text, world, connector);
+}
+
+/* Appends the last line of the exception, and logs any line before it. */
+static void exception_append_web_client(struct text *text, struct world *world, uint32_t id,
+                                        const struct call_connection *connection,
+                                        enum refusal refusal, const struct message *response)
+{
+    const struct connector *connector = &connection->connector;
+    text_add(text, "org.springframework.web.reactive.function.client.WebClient");
+    if (response != NULL) {
+        text_printf(text, "ResponseException%s: %u %s from GET ",
+                    exception_status_of(response)->nested_class, (unsigned)response->http.status,
+                    exception_status_of(response)->reason);
+        exception_append_url(text, world, connector);
+        return;
+    }
+
+    text_add(text, "RequestException");
+    /* A timeout has no message, so only its cause explains it. */
+    if (refusal == REFUSED_TIMED_OUT) {
+        component_log_often_at(world, id, SEVERITY_ERROR, text->at);
+        text_clear(text);
+        text_add(text, "Caused by: io.netty.handler.timeout.ReadTimeoutException");
+        return;
+    }
+
+    uint64_t timeout_ns = call_target_at(world, id, connection->target)->settings.timeout_ns;
+    if (connection->call != 0 &&
+        outgoing_call_at(world, id, connection->call)->request.timeout_ns != 0)
+        timeout_ns = outgoing_call_at(world, id, connection->call)->request.timeout_ns;
+    text_add(text, ": ");
+    exception_append_netty(text, world, connector, refusal, timeout_ns);
 }
 
 void exception_log_connection(struct world *world, uint32_t id,
@@ -165,14 +235,17 @@ void exception_log_connection(struct world *world, uint32_t id,
         const bool is_redis =
             call_names_are_redis(world, call_target_names(world, target), target->settings.lookup);
         const unsigned kind = component_at(world, connector->to)->kind;
+        const bool is_http = response != NULL ? response->type == HTTP_RESPONSE
+                                              : kind == KIND_SERVER || kind == KIND_BALANCER;
 
         if (is_redis && calls_of(world, id)->uses_redisson)
             exception_append_redisson(&TEXT(line), world, connector, refusal, response);
         else if (is_redis)
             exception_append_jedis(&TEXT(line), world, connector, refusal, response);
-        else if (response != NULL ? response->type == HTTP_RESPONSE
-                                  : kind == KIND_SERVER || kind == KIND_BALANCER)
-            exception_append_http(&TEXT(line), world, connector, refusal, response);
+        else if (is_http && calls_of(world, id)->uses_web_client)
+            exception_append_web_client(&TEXT(line), world, id, connection, refusal, response);
+        else if (is_http)
+            exception_append_rest_template(&TEXT(line), world, connector, refusal, response);
     }
 
     if (line[0] != 0)

@@ -1,6 +1,6 @@
 /*
- * Logs failed calls in the words of a Java application's clients: Lettuce, Jedis, Redisson and
- * RestTemplate. Each function must be called before the socket is released.
+ * Logs failed calls in the words of a Java application's clients: Lettuce, Jedis, Redisson,
+ * RestTemplate and WebClient. Each function must be called before the socket is released.
  */
 #ifndef SIM_OUTBOUND_EXCEPTIONS_H
 #define SIM_OUTBOUND_EXCEPTIONS_H

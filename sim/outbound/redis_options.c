@@ -15,7 +15,7 @@ void redis_client_configure(struct world *world, uint32_t id,
          index++)
         if (call_target_at(world, id, index)->settings.lookup == LOOKUP_CLUSTER)
             call_target_reconnect(world, id, index);
-    calls->read_mode = (uint16_t)read_mode;
+    calls->read_mode = (uint8_t)read_mode;
     calls->resends_max = parameter_get(world, id, parameters.retry_attempts);
     calls->uses_redisson = calls->resends_max != 0 || read_mode != READ_MODE_MASTER ||
                            parameter_is_written(world, id, parameters.retry_attempts);

@@ -171,6 +171,7 @@ static void usual_read(struct world *world, uint32_t id)
                             parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP;
     v->usual.stomp = speaks_stomp(parameter_get(world, id, SERVER_STACK),
                                   parameter_get(world, id, SERVER_MODEL));
+    v->calls.uses_web_client = parameter_get(world, id, SERVER_STACK) == STACK_WEBFLUX;
     v->calls.is_java = server_stack_is_java(parameter_get(world, id, SERVER_STACK));
     v->may_accept = 1; /* its limits may be others */
     catch_up_configure(world, id, false);

@@ -118,6 +118,39 @@ static void each_client_throws_its_own_exception(void **state)
     }
 }
 
+/* The messages were recorded from Spring 6.2 and Reactor Netty 1.2. */
+static void an_http_client_says_how_its_call_failed(void **state)
+{
+    static const char *const rows[][4] = {
+        {"tomcat", "kill api", "", "request for \"http://data:81/\": Connection refused"},
+        {"webflux", "kill api", "",
+         "WebClientRequestException: finishConnect(..) failed with error(-111): Connection "
+         "refused: data/10.0.0.3:81"},
+        {"webflux", "set api external=500ms", "kill api",
+         "WebClientRequestException: Connection prematurely closed BEFORE response"},
+        {"webflux", "pause api", "kill api",
+         "WebClientRequestException: recvAddress(..) failed with error(-104): Connection reset"},
+        {"webflux", "set api external=5s", "", "Caused by: io.netty.handler.timeout.ReadTimeout"},
+        {"webflux", "power-cut data", "", "connection timed out after 1000 ms: data/10.0.0.3:81"},
+        {"webflux", "set api calls=redis\nkill redis", "",
+         "WebClientResponseException$InternalServerError: 500 Internal Server Error from GET "
+         "http://data:81/"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char settings[120];
+        text_printf(&TEXT(settings), "stack=%s", rows[i][0]);
+        struct world *world = open_app(settings);
+        run_lines(world, "add server api on data port=81 stack=tomcat\nset app calls=api");
+        run_lines(world, rows[i][1]);
+        plain_say(world, "add client people on phones to=app op=http rate=5/s timeout=10s");
+        run_more_ms(world, 700);
+        run_lines(world, rows[i][2]);
+        run_more_ms(world, 2000);
+        assert_has(world, LOG, rows[i][3]);
+        plain_close(world);
+    }
+}
+
 static void webflux_puts_the_path_before_the_status(void **state)
 {
     (void)state;
@@ -286,6 +319,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failed_dependency_gives_500_and_an_exception),
         cmocka_unit_test(each_client_throws_its_own_exception),
+        cmocka_unit_test(an_http_client_says_how_its_call_failed),
         cmocka_unit_test(webflux_puts_the_path_before_the_status),
         cmocka_unit_test(mariadb_has_its_own_wording),
         cmocka_unit_test(only_a_custom_stack_responds_like_a_gateway),
