@@ -1,9 +1,10 @@
 /* Reads JAVA_OPTS as the `java` launcher and HotSpot 17 do, and chooses the heap's defaults. */
+#include "sim/server/app/jvm_options.h"
+
 #include <string.h>
 
 #include "sim/engine/ascii.h"
 #include "sim/engine/minmax.h"
-#include "sim/server/app/config.h"
 #include "sim/server/jvm/heap.h"
 
 #define JVM_NOT_CREATED                                                                            \
@@ -20,13 +21,11 @@
 
 #include "sim/server/app/jvm_flags.def"
 
-struct jvm_options {
-    struct app_config *config;
-    uint64_t max_bytes, initial_bytes; /* 0 if the JVM chooses. */
-    uint64_t ram_bytes, max_percent, initial_percent;
-    unsigned collectors; /* A bit for each selected row of jvm_collectors. */
-    bool is_unlocked;    /* Diagnostic or experimental flags are allowed. */
-};
+static const struct {
+    const char *flag, *category;
+    const char *const *names;
+} jvm_locks[] = {{"UnlockDiagnosticVMOptions", "diagnostic", jvm_diagnostic_flags},
+                 {"UnlockExperimentalVMOptions", "experimental", jvm_experimental_flags}};
 
 static const struct {
     const char *flag;
@@ -68,6 +67,12 @@ static bool jvm_reject(struct jvm_options *options, const char *template, const 
     return app_config_fail(options->config, APP_PROBLEM_JVM, "%s" JVM_NOT_CREATED, line);
 }
 
+static void jvm_ignore(struct jvm_options *options, const char *word)
+{
+    options->ignored_count++;
+    app_config_ignore(options->config, word, "");
+}
+
 /* A size is a whole number with an optional k, m, g or t. */
 static bool jvm_parse_size(const char *at, uint64_t *bytes)
 {
@@ -104,6 +109,15 @@ static bool jvm_parse_decimal(const char *at, uint64_t *number)
     return *at == '\0';
 }
 
+static bool jvm_parse_percent(const char *at, uint64_t *percent)
+{
+    uint64_t number = 0;
+    if (!jvm_parse_decimal(at, &number) || number > UINT64_C(100) * JVM_PERCENT_ONE)
+        return false;
+    *percent = number;
+    return true;
+}
+
 /* --- -XX options ------------------------------------------------------------------------------ */
 
 static void jvm_read_switch(struct jvm_options *options, const char *word, const char *name,
@@ -117,7 +131,7 @@ static void jvm_read_switch(struct jvm_options *options, const char *word, const
         is_simulated = jvm_collectors[i].is_simulated && is_on;
     }
     if (!is_simulated)
-        app_config_ignore(options->config, word, "");
+        jvm_ignore(options, word);
 }
 
 /* Returns false if the value is not a number, or out of range. */
@@ -125,20 +139,42 @@ static bool jvm_read_number(struct jvm_options *options, const char *word, const
                             const char *value)
 {
     uint64_t number = 0;
+    options->sets_max_heap |= jvm_list_has(" MaxRAM MaxRAMPercentage ", name);
+    options->sets_initial_heap |= jvm_list_has(" InitialHeapSize InitialRAMPercentage ", name);
     if (strcmp(name, "MaxRAM") == 0)
         return jvm_parse_size(value, &options->ram_bytes);
     if (strcmp(name, "InitialHeapSize") == 0)
         return jvm_parse_size(value, &options->initial_bytes);
     if (strcmp(name, "MaxRAMPercentage") == 0)
-        return jvm_parse_decimal(value, &options->max_percent) &&
-               options->max_percent <= UINT64_C(100) * JVM_PERCENT_ONE;
+        return jvm_parse_percent(value, &options->max_percent);
+    if (strcmp(name, "MinRAMPercentage") == 0)
+        return jvm_parse_percent(value, &options->min_percent);
     if (strcmp(name, "InitialRAMPercentage") == 0)
-        return jvm_parse_decimal(value, &options->initial_percent) &&
-               options->initial_percent <= UINT64_C(100) * JVM_PERCENT_ONE;
+        return jvm_parse_percent(value, &options->initial_percent);
 
-    app_config_ignore(options->config, word, "");
+    jvm_ignore(options, word);
     value += *value == '-';
     return jvm_parse_size(value, &number) || jvm_parse_decimal(value, &number);
+}
+
+/* Reads a flag that is not a product flag. Its value is not checked. */
+static bool jvm_read_locked_flag(struct jvm_options *options, const char *word, const char *flag,
+                                 const char *name)
+{
+    jvm_ignore(options, word);
+    for (unsigned i = 0; i < sizeof jvm_locks / sizeof *jvm_locks; i++) {
+        if (strcmp(flag, jvm_locks[i].flag) == 0 && *jvm_after(word, "-XX:") == '+')
+            options->unlocked |= 1u << i;
+        if (!jvm_table_has(jvm_locks[i].names, name))
+            continue;
+        if ((options->unlocked & 1u << i) != 0 || strcmp(flag, jvm_locks[i].flag) == 0)
+            return true;
+        return app_config_fail(options->config, APP_PROBLEM_JVM,
+                               "Error: VM option '%s' is %s and must be enabled via -XX:+%s.\n"
+                               "Error: The unlock option must precede '%s'." JVM_NOT_CREATED,
+                               name, jvm_locks[i].category, jvm_locks[i].flag, name);
+    }
+    return jvm_reject(options, "Unrecognized VM option '{0}'", flag);
 }
 
 static bool jvm_read_flag(struct jvm_options *options, const char *word, const char *flag)
@@ -152,12 +188,8 @@ static bool jvm_read_flag(struct jvm_options *options, const char *word, const c
     const bool is_switch = jvm_table_has(jvm_switches, name);
     const bool is_number = jvm_table_has(jvm_numbers, name);
 
-    if (has_sign && jvm_list_has(" UnlockDiagnosticVMOptions UnlockExperimentalVMOptions ", flag))
-        options->is_unlocked = true;
-    if (!is_switch && !is_number && !jvm_table_has(jvm_strings, name)) {
-        app_config_ignore(options->config, word, "");
-        return options->is_unlocked || jvm_reject(options, "Unrecognized VM option '{0}'", flag);
-    }
+    if (!is_switch && !is_number && !jvm_table_has(jvm_strings, name))
+        return jvm_read_locked_flag(options, word, flag, name);
     if (is_switch && !has_sign)
         return jvm_reject(options, "Missing +/- setting for VM option '{0}'", flag);
     if (!is_switch && has_sign)
@@ -169,7 +201,7 @@ static bool jvm_read_flag(struct jvm_options *options, const char *word, const c
     if (is_switch)
         jvm_read_switch(options, word, name, sign == '+');
     else if (!is_number)
-        app_config_ignore(options->config, word, "");
+        jvm_ignore(options, word);
     return true;
 }
 
@@ -209,21 +241,29 @@ static bool jvm_read_other(struct jvm_options *options, const char *word)
                                word, word);
     if (!jvm_list_has(harmless, name))
         return jvm_reject(options, "Unrecognized option: {0}", word);
-    app_config_ignore(options->config, word, "");
+    jvm_ignore(options, word);
     return true;
 }
 
-static bool jvm_read_option(struct jvm_options *options, const char *word)
+bool app_jvm_option_read(struct jvm_options *options, const char *word)
 {
     const char *rest;
     uint64_t bytes = 0;
     if ((rest = jvm_after(word, "-Xmx")) != NULL ||
-        (rest = jvm_after(word, "-XX:MaxHeapSize=")) != NULL)
-        return (jvm_parse_size(rest, &options->max_bytes) && options->max_bytes != 0) ||
-               jvm_reject(options, "Invalid maximum heap size: {0}", word);
-    if ((rest = jvm_after(word, "-Xms")) != NULL)
-        return jvm_parse_size(rest, &options->initial_bytes) ||
-               jvm_reject(options, "Invalid initial heap size: {0}", word);
+        (rest = jvm_after(word, "-XX:MaxHeapSize=")) != NULL) {
+        if (!jvm_parse_size(rest, &bytes) || bytes == 0)
+            return jvm_reject(options, "Invalid maximum heap size: {0}", word);
+        options->max_bytes = bytes;
+        options->sets_max_heap = true;
+        return true;
+    }
+    if ((rest = jvm_after(word, "-Xms")) != NULL) {
+        if (!jvm_parse_size(rest, &bytes))
+            return jvm_reject(options, "Invalid initial heap size: {0}", word);
+        options->initial_bytes = bytes;
+        options->sets_initial_heap = true;
+        return true;
+    }
     if ((rest = jvm_after(word, "-XX:")) != NULL)
         return jvm_read_flag(options, word, rest);
     if ((rest = jvm_after(word, "-D")) != NULL)
@@ -241,13 +281,13 @@ static bool jvm_read_option(struct jvm_options *options, const char *word)
     } else if (!jvm_parse_size(rest, &bytes)) {
         return jvm_reject(options, "Invalid initial young generation size: {0}", word);
     }
-    app_config_ignore(options->config, word, "");
+    jvm_ignore(options, word);
     return true;
 }
 
 /* --- Ergonomics ------------------------------------------------------------------------------- */
 
-static bool jvm_choose_collector(const struct jvm_options *options)
+bool app_jvm_choose_collector(const struct jvm_options *options)
 {
     struct app_config *config = options->config;
     if ((options->collectors & (options->collectors - 1)) != 0)
@@ -272,8 +312,9 @@ static uint64_t jvm_share_of_ram(const struct jvm_options *options, uint64_t per
 static uint64_t jvm_default_max_heap(const struct jvm_options *options)
 {
     uint64_t bytes = max_u64(jvm_share_of_ram(options, options->max_percent), JVM_SMALL_HEAP);
-    if (options->ram_bytes / 2 < JVM_SMALL_HEAP)
-        bytes = options->ram_bytes / 2;
+    /* MinRAMPercentage sets the maximum heap of a small host, despite its name. */
+    if (jvm_share_of_ram(options, options->min_percent) < JVM_SMALL_HEAP)
+        bytes = jvm_share_of_ram(options, options->min_percent);
     return max_u64(bytes, options->initial_bytes);
 }
 
@@ -297,7 +338,7 @@ static bool jvm_commit_initial_heap(struct app_config *config)
                            bytes & ~UINT64_C(0xffff));
 }
 
-static bool jvm_choose_heap(const struct jvm_options *options)
+bool app_jvm_choose_heap(struct jvm_options *options)
 {
     struct app_config *config = options->config;
     uint64_t max_bytes = options->max_bytes, initial_bytes = options->initial_bytes;
@@ -314,6 +355,7 @@ static bool jvm_choose_heap(const struct jvm_options *options)
         problem = "Too small maximum heap";
     else if (initial_bytes < JVM_MIB)
         problem = "Too small initial heap";
+    options->heap_problem = problem;
     if (problem != NULL)
         return app_config_fail(config, APP_PROBLEM_JVM, JVM_INIT_ERROR "%s", problem);
     if (max_bytes >= JVM_ADDRESS_SPACE)
@@ -324,7 +366,7 @@ static bool jvm_choose_heap(const struct jvm_options *options)
 
     config->settings.heap_bytes = max_bytes;
     config->settings.initial_heap_bytes = initial_bytes;
-    return jvm_commit_initial_heap(config);
+    return true;
 }
 
 /* --- JAVA_OPTS -------------------------------------------------------------------------------- */
@@ -356,12 +398,18 @@ static const char *jvm_find_java_opts(struct app_config *config)
     return value;
 }
 
+struct jvm_options app_jvm_options_init(struct app_config *config)
+{
+    return (struct jvm_options){.config = config,
+                                .ram_bytes = config->ram_bytes,
+                                .max_percent = UINT64_C(25) * JVM_PERCENT_ONE,
+                                .min_percent = UINT64_C(50) * JVM_PERCENT_ONE,
+                                .initial_percent = UINT64_C(100) * JVM_PERCENT_ONE / 64};
+}
+
 bool app_jvm_options_read(struct app_config *config)
 {
-    struct jvm_options options = {.config = config,
-                                  .ram_bytes = config->ram_bytes,
-                                  .max_percent = UINT64_C(25) * JVM_PERCENT_ONE,
-                                  .initial_percent = UINT64_C(100) * JVM_PERCENT_ONE / 64};
+    struct jvm_options options = app_jvm_options_init(config);
     struct text line = TEXT_CLEARED(config->java_options);
     bool is_valid = true;
     for (const char *at = jvm_find_java_opts(config); *(at += strspn(at, " \t\r\n\v\f")) != '\0';) {
@@ -371,7 +419,8 @@ bool app_jvm_options_read(struct app_config *config)
         text_printf(&line, " %s", word.at);
         if (word.cut)
             return app_config_refuse_size(config);
-        is_valid = is_valid && jvm_read_option(&options, word.at);
+        is_valid = is_valid && app_jvm_option_read(&options, word.at);
     }
-    return is_valid && jvm_choose_collector(&options) && jvm_choose_heap(&options);
+    return is_valid && app_jvm_choose_collector(&options) && app_jvm_choose_heap(&options) &&
+           jvm_commit_initial_heap(config);
 }

@@ -106,6 +106,12 @@ static void wrong_options_stop_the_jvm(void **unused)
         {"JAVA_OPTS=Xmx320m", "Could not find or load main class Xmx320m"},
         {"JAVA_OPTS=-Xmx320m # smaller", "Could not find or load main class #"},
         {"JAVA_OPTS=-XX:+UseConcMarkSweepGC", "Unrecognized VM option 'UseConcMarkSweepGC'"},
+        {"JAVA_OPTS=-XX:+UnlockExperimentalVMOptions -XX:+UseCGroupMemoryLimitForHeap",
+         "Unrecognized VM option 'UseCGroupMemoryLimitForHeap'"},
+        {"JAVA_OPTS=-XX:+UnlockDiagnosticVMOptions -XX:G1NewSizePercent=20",
+         "'G1NewSizePercent' is experimental and must be enabled via -XX:+UnlockExperimental"},
+        {"JAVA_OPTS=-XX:+DebugNonSafepoints -XX:+UnlockDiagnosticVMOptions",
+         "The unlock option must precede 'DebugNonSafepoints'."},
         {"JAVA_OPTS=-XX:UseSerialGC", "Missing +/- setting for VM option 'UseSerialGC'"},
         {"JAVA_OPTS=-XX:+MaxHeapSize", "Unexpected +/- setting in VM option 'MaxHeapSize'"},
         {"JAVA_OPTS=-XX:MaxRAMPercentage=175", "Improperly specified VM option"},
@@ -122,14 +128,17 @@ static void the_jvm_chooses_its_heap(void **unused)
         const char *environment;
         unsigned max_mib, initial_mib;
         enum collector collector;
-    } rows[] = {{"", 256, 16, GC_SERIAL},
-                {"JAVA_OPTS=\"-Xms320M -Xmx327680k\"\r\n", 320, 320, GC_SERIAL},
-                {"JAVA_OPTS=-Xms1g", 1024, 1024, GC_SERIAL},
-                {"JAVA_OPTS='-Xmx1g -Xmx2g -XX:+UseG1GC'", 2048, 16, GC_G1},
-                {"JAVA_OPTS=-Xmx1g\nJAVA_OPTS = \"-Xmx100m \\\n -Xms0\"", 100, 16, GC_SERIAL},
-                {"#JAVA_OPTS=-Xmx1g\nexport JAVA_OPTS=-Xmx2g", 256, 16, GC_SERIAL},
-                {"JAVA_OPTS=-XX:MaxRAMPercentage=75.0", 768, 16, GC_SERIAL},
-                {"JAVA_OPTS=-XX:InitialRAMPercentage=75", 256, 256, GC_SERIAL}};
+    } rows[] = {
+        {"", 256, 16, GC_SERIAL},
+        {"JAVA_OPTS=\"-Xms320M -Xmx327680k\"\r\n", 320, 320, GC_SERIAL},
+        {"JAVA_OPTS=-Xms1g", 1024, 1024, GC_SERIAL},
+        {"JAVA_OPTS='-Xmx1g -Xmx2g -XX:+UseG1GC'", 2048, 16, GC_G1},
+        {"JAVA_OPTS=-Xmx1g\nJAVA_OPTS = \"-Xmx100m \\\n -Xms0\"", 100, 16, GC_SERIAL},
+        {"#JAVA_OPTS=-Xmx1g\nexport JAVA_OPTS=-Xmx2g", 256, 16, GC_SERIAL},
+        {"JAVA_OPTS=-XX:MaxRAMPercentage=75.0", 768, 16, GC_SERIAL},
+        {"JAVA_OPTS=-XX:MaxRAM=200m -XX:MinRAMPercentage=25", 50, 8, GC_SERIAL},
+        {"JAVA_OPTS=-XX:+UnlockExperimentalVMOptions -XX:G1NewSizePercent=20", 256, 16, GC_SERIAL},
+        {"JAVA_OPTS=-XX:InitialRAMPercentage=75", 256, 256, GC_SERIAL}};
     (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_true(read_files(rows[i].environment, VALID));
