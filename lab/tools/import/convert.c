@@ -8,6 +8,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
+#include "lab/tools/import/common/server_defaults.h"
 
 static const struct import_kind kinds[] = {
 #define KIND(name, function) {name, function##_is, function##_import},
@@ -73,18 +74,7 @@ static char *compose_world(struct import *import, const char *world)
             make_printable(file));
     fputs(world, to);
     write_receive_windows(world, to);
-    if (strstr(world, "add server ")) {
-        import_assume_setting(
-            import, "service", "%s",
-            tr(language,
-               "service=1ms: a request takes 1 ms of CPU. The actual CPU time cannot be "
-               "determined from the files.",
-               "service=1ms: 요청 하나가 CPU를 1 ms 사용합니다. 실제 값은 파일만으로 알 "
-               "수 없습니다."));
-        import_assume_setting(import, "cores", "%s",
-                              tr(language, "cores=2: a host without a CPU limit has 2 cores.",
-                                 "cores=2: CPU 한도가 없는 호스트는 코어가 2개입니다."));
-    }
+    server_defaults_assume(import);
     assumptions_write(&import->facts, to, language);
     for (uint32_t i = 0; i < import->facts.notes.count; i++)
         fprintf(to, tr(language, "# Not read: %s\n", "# 읽지 않음: %s\n"),

@@ -4,29 +4,30 @@
 #include <string.h>
 
 #include "lab/session/language/script.h"
+#include "lab/tools/import/common/server_defaults.h"
 #include "lab/tools/review/report.h"
 #include "lab/tools/review/search.h"
 
 struct topic {
     enum kind_id kind;
-    const char *keys;     /* A command is written if the first key has a value. */
-    const char *fallback; /* The first key's default, or NULL. */
+    const char *keys;   /* A command is written if the first key has a value. */
+    bool shows_default; /* It is also written with the first key's default. */
     struct words comment;
 };
 
 static const struct topic topics[] = {
     {KIND_SERVER,
      "service",
-     "1ms",
+     true,
      {{"This is the CPU time per request.", "요청 하나의 CPU 시간입니다."}}},
-    {KIND_CLIENT, "rate", NULL, {{"The load.", "부하입니다."}}},
+    {KIND_CLIENT, "rate", false, {{"The load.", "부하입니다."}}},
     {KIND_MACHINE,
      "cores",
-     "2",
+     true,
      {{"This is the number of CPU cores per host.", "호스트별 CPU 코어 수입니다."}}},
     {KIND_SERVER,
      "calls calls_op calls_timeout",
-     NULL,
+     false,
      {{"Each request makes these calls. All lists use the same order, and 1h means no timeout.",
        "요청 하나가 호출하는 대상입니다. 모든 목록은 같은 순서를 따르며, 1h는 타임아웃이 없다는 "
        "뜻입니다."}}}};
@@ -60,6 +61,16 @@ static bool setting_add(struct text *text, const struct script_line *declaration
     return value != NULL;
 }
 
+static void default_add(struct text *text, const struct script_line *declaration, enum kind_id kind,
+                        const char *key)
+{
+    text_printf(text, " %s=", key);
+    if (kind == KIND_SERVER)
+        server_defaults_append(text, command_value_of(&declaration->command, "stack"), key);
+    else
+        text_add_u64(text, server_defaults_get_host(key));
+}
+
 /* Returns true if the component is the user's own. That excludes the client that the review adds
  * after outage.lab, and hosts that have only clients or simulated infrastructure. */
 static bool is_user_component(const struct review *review, const struct topic *topic,
@@ -91,8 +102,8 @@ static void topic_write(const struct review *review, const struct topic *topic, 
         if (!name)
             continue;
         text_list_next(&keys, key, sizeof key);
-        if (!setting_add(&text, &line, cursor, name, key) && topic->fallback)
-            text_printf(&text, " %s=%s", key, topic->fallback);
+        if (!setting_add(&text, &line, cursor, name, key) && topic->shows_default)
+            default_add(&text, &line, topic->kind, key);
         if (text.used == 0 || !is_user_component(review, topic, name))
             continue;
         while (text_list_next(&keys, key, sizeof key))

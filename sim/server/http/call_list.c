@@ -69,22 +69,25 @@ static void apply_via(const struct world *world, struct call_list *list)
     list_add(world, list, "")->lookup = LOOKUP_SENTINELS;
 }
 
-/* A route replaces `calls=` and `via=`, but not the calls at startup. */
+/* A route replaces `calls=` and `via=`, but not the calls at startup. A target in both lists is
+ * called only at startup, except for the bus, to which the start merely subscribes. */
 static void collect_calls(const struct world *world, const uint64_t *values, bool has_route,
                           struct call_list *list)
 {
     const char *names = has_route ? "" : string_at(world, (ref)values[SERVER_CALLS]), *rest = names;
     const char *startup_names = string_at(world, (ref)values[SERVER_CALLS_AT_START]);
+    const char *bus = string_at(world, (ref)values[SERVER_BUS]);
     char name[NAME_BYTES];
     list->count = 0;
     list->too_many = false;
     while (text_list_next(&rest, name, sizeof name))
-        list_add(world, list, name)->at_start = list_has(startup_names, name);
+        list_add(world, list, name)->at_start =
+            list_has(startup_names, name) && !list_has(bus, name);
     if (!has_route && string_at(world, (ref)values[SERVER_VIA])[0] != 0)
         apply_via(world, list);
     list->listed_count = list->count;
     while (text_list_next(&startup_names, name, sizeof name))
-        if (!list_has(names, name))
+        if (!list_has(names, name) || list_has(bus, name))
             list_add(world, list, name)->at_start = 1;
 }
 

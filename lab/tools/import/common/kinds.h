@@ -34,9 +34,10 @@ struct import {
     enum language language;
     /* Receives the world's lines, which are shown only if the import finishes without errors. */
     FILE *world;
-    char **world_text;     /* The contents of `world`, valid after an fflush. */
-    unsigned error_count;  /* The number of calls to import_report_error. */
-    unsigned client_count; /* The number of clients added. */
+    char **world_text;      /* The contents of `world`, valid after an fflush. */
+    unsigned error_count;   /* The number of calls to import_report_error. */
+    unsigned client_count;  /* The number of clients added. */
+    unsigned server_stacks; /* A bit for each stack= that server_defaults_record has seen. */
 };
 
 struct import_kind {

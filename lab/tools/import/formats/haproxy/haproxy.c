@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/common/server_defaults.h"
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/formats/haproxy/file.h"
 
@@ -77,6 +78,8 @@ static uint32_t create_component(struct maker *builder, const struct haproxy_ser
     plan_name(builder->plan, machine, host, "host");
     fprintf(builder->import->world, "machine %s\nadd %s %s on %s", machine,
             serves_redis ? "store" : "server", component->name, machine);
+    if (!serves_redis)
+        server_defaults_record(builder->import, NULL);
     if (serves_redis && master)
         fprintf(builder->import->world, " replicaof=%s", master);
     fputc('\n', builder->import->world);

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/common/server_defaults.h"
 #include "sim/engine/minmax.h"
 
 #define NGINX_MAX_BACKENDS 16u
@@ -300,6 +301,7 @@ static uint32_t create_server(void *user, const struct nginx_route *route,
         plan_name(standalone->plan, machine, host, "host");
         fprintf(standalone->import->world, "machine %s\n", machine);
     }
+    server_defaults_record(standalone->import, NULL);
     fprintf(standalone->import->world, "add server %s on %s", names[0], machine);
     if (server->port != 80)
         fprintf(standalone->import->world, " port=%u", server->port);

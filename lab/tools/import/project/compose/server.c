@@ -1,10 +1,13 @@
 /*
  * Generates the servers and workers for the user's own services, including what they call and how.
  */
+#include "lab/tools/import/common/server_defaults.h"
 #include "lab/tools/import/project/compose/backends.h"
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/chat.h"
 #include "lab/tools/import/project/spring/clients.h"
+#include "lab/tools/import/project/spring/code_settings.h"
+#include "lab/tools/import/project/spring/redis_startup.h"
 #include "lab/tools/import/project/spring/timeouts.h"
 
 #define MAX_SERVER_CALLS PARAMETER_LIST_MOST
@@ -398,10 +401,40 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
     return timeout_ns;
 }
 
-static void write_startup_calls(struct compose *compose, const struct compose_service *service,
-                                const struct calls *calls)
+/* Returns the Redis that belongs in calls_at_start=, or -1. That parameter cannot find a master
+ * through discovery, and it takes any target but the bus away from the requests. */
+static int startup_redis_find(struct compose *compose, const struct compose_service *service,
+                              const struct calls *calls, int bus)
 {
-    unsigned count = 0;
+    const struct source_line cause = redis_startup_find(service);
+    int redis = -1;
+    for (uint32_t i = 0; cause.file && i < service->use_count; i++) {
+        const uint32_t index = resolve_call_target(compose, service->uses[i].service);
+        if (compose->services[index].type == PART_STORE &&
+            compose->services[index].component_count > 0 && (redis < 0 || (int)index == bus))
+            redis = (int)index;
+    }
+    if (redis < 0)
+        return -1;
+
+    bool is_possible = !service->is_worker && calls->count < MAX_SERVER_CALLS &&
+                       !compose_uses_discovery(compose, service, (uint32_t)redis);
+    for (uint32_t i = 0; i < calls->count; i++)
+        is_possible = is_possible && ((int)calls->indexes[i] != redis || redis == bus);
+    if (is_possible)
+        return redis;
+    redis_startup_note_unmodeled(service, cause);
+    return -1;
+}
+
+static void write_startup_calls(struct compose *compose, const struct compose_service *service,
+                                const struct calls *calls, int bus)
+{
+    const int redis = startup_redis_find(compose, service, calls, bus);
+    unsigned count = redis >= 0;
+    if (redis >= 0)
+        fprintf(compose->import->world, " calls_at_start=%s", compose->services[redis].address);
+
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_service *dependency = &compose->services[service->uses[i].service];
         if (dependency->component_count == 0 || dependency->is_worker ||
@@ -492,6 +525,9 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     const int bus = spring_chat_import(compose, service, &settings);
     if (calls.queue >= 0 && spring_chat_is_enabled(service))
         component_settings_try(&settings, "publish_chat", "no");
+    code_settings_import(service, &settings);
+    if (!service->is_worker && !variables_find(&settings.values, "service"))
+        server_defaults_record(compose->import, variables_find(&settings.values, "stack"));
     write_server_assumptions(compose, service, &calls, name);
     compose_component_begin(compose, service, catalog[settings.kind]->name, name);
     if (service->is_worker && calls.queue >= 0) {
@@ -499,7 +535,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
         compose->services[calls.queue].has_consumer = true;
     }
     write_server_calls(compose, service, &calls);
-    write_startup_calls(compose, service, &calls);
+    write_startup_calls(compose, service, &calls, bus);
     write_backend_parameter(compose, service, "cache", calls.cache);
     write_backend_parameter(compose, service, "sessions", calls.sessions);
     write_backend_parameter(compose, service, "publish", service->is_worker ? -1 : calls.queue);
@@ -517,6 +553,8 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
         if (!variables_find(&settings.values, "maximumPoolSize"))
             component_settings_try(&settings, "maximumPoolSize", "10");
     }
+    char moved[512];
+    code_settings_move_overflow(service, &settings, &TEXT_CLEARED(moved));
     component_settings_write(&settings);
     if (!service->is_worker) {
         jvm_write_heap_settings(compose, service);
@@ -526,5 +564,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
         service->pod->replicas > 1)
         fprintf(out, " replicas=%u", service->pod->replicas);
     fputc('\n', out);
+    if (moved[0])
+        fprintf(out, "set %s%s\n", name, moved);
     variables_free(&settings.values);
 }

@@ -49,8 +49,7 @@ uint64_t compose_memory_limit(const struct compose *compose, const struct compos
     return bytes >= 1 << 20 && bytes <= (uint64_t)64 << 40 ? bytes : 0;
 }
 
-/* Returns the CPU limit in hundredths of a core, or 0. */
-static unsigned cpu_limit_of(const struct compose *compose, const struct compose_service *service)
+unsigned compose_cpu_limit(const struct compose *compose, const struct compose_service *service)
 {
     const char *cpus = limit_of(compose, service, "cpus", "cpus");
     double cores = service->pod ? service->pod->cpus : cpus ? strtod(cpus, NULL) : 0;
@@ -68,7 +67,7 @@ void compose_assign_machine(struct compose *compose, struct compose_service *ser
     char host[PLAN_NAME_BYTES + 8];
     FILE *out = compose->import->world;
     uint64_t bytes = compose_memory_limit(compose, service);
-    unsigned limit = cpu_limit_of(compose, service), cores = (limit + 99) / 100;
+    unsigned limit = compose_cpu_limit(compose, service), cores = (limit + 99) / 100;
     snprintf(host, sizeof host, "%.26s-host", component);
     if (shares_host(compose, service)) {
         memcpy(service->machine, compose->host, PLAN_NAME_BYTES);
@@ -283,7 +282,7 @@ static void write_container_settings(const struct compose *compose,
     const char *grace = yaml_text(compose->yaml, compose_at(compose, service, "stop_grace_period"));
     uint64_t grace_ns = grace ? promql_parse_duration(grace, strlen(grace)) : 0,
              memory = compose_memory_limit(compose, service);
-    unsigned cpu = cpu_limit_of(compose, service);
+    unsigned cpu = compose_cpu_limit(compose, service);
     if (service->is_ephemeral && compose_has_data_files(service))
         fputs(" storage=ephemeral", out);
     if (service->pod) {

@@ -26,6 +26,8 @@ void compose_component_begin(struct compose *compose, struct compose_service *se
 uint64_t compose_parse_size(const char *text);
 /* Returns 0 if there is no limit. */
 uint64_t compose_memory_limit(const struct compose *compose, const struct compose_service *service);
+/* Returns the CPU limit in hundredths of a core, or 0. */
+unsigned compose_cpu_limit(const struct compose *compose, const struct compose_service *service);
 
 struct component_settings compose_settings_init(const struct compose *compose, enum kind_id kind);
 /* Applies the variables whose names are `prefix` followed by a parameter name. */

@@ -5,6 +5,9 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/common/plan.h"
+#include "lab/tools/import/project/spring/code_settings.h"
+#include "lab/tools/import/project/spring/heartbeats.h"
+#include "lab/tools/import/project/spring/redis_startup.h"
 #include "sim/engine/ascii.h"
 
 #define MENTIONS_PER_WORD 8U
@@ -30,6 +33,7 @@ static const struct {
     {"RedissonClient", FEATURE_REDISSON, MARKER_USED},
     {"RedissonConnectionFactory(", FEATURE_REDISSON_FACTORY, MARKER_ANYWHERE},
     {"Redisson.create", FEATURE_CUSTOM_REDISSON, MARKER_ANYWHERE},
+    {"azyInitialization(true", FEATURE_LAZY_REDISSON, MARKER_ANYWHERE},
     {REDISSON_RETRIES_SETTER, FEATURE_REDISSON_RETRIES, MARKER_ANYWHERE},
     {"KafkaTemplate", FEATURE_KAFKA_TEMPLATE, MARKER_USED},
     {"@KafkaListener", FEATURE_KAFKA_LISTENER, MARKER_ANYWHERE},
@@ -61,6 +65,9 @@ static const struct {
     {"@EnableWebSocketMessageBroker", FEATURE_STOMP, MARKER_ANYWHERE},
     {"@EnableWebSocket @ServerEndpoint WebSocketHandlerAdapter", FEATURE_WEBSOCKET,
      MARKER_ANYWHERE},
+    {"HttpServletRequest HttpServletResponse WebMvcConfigurer OncePerRequestFilter SseEmitter "
+     "@EnableWebSocket @EnableWebSocketMessageBroker @ServerEndpoint",
+     FEATURE_SERVLET, MARKER_ANYWHERE},
     {".withSockJS(", FEATURE_SOCKJS, MARKER_ANYWHERE},
     {"enableSimpleBroker(", FEATURE_SIMPLE_BROKER, MARKER_ANYWHERE},
     {"enableStompBrokerRelay(", FEATURE_BROKER_RELAY, MARKER_ANYWHERE},
@@ -84,9 +91,8 @@ static const struct {
     {"setTransactionIdPrefix( TRANSACTIONAL_ID_CONFIG", FEATURE_KAFKA_TRANSACTED, MARKER_ANYWHERE},
     {"ChannelTransacted", FEATURE_RABBIT_TRANSACTED, MARKER_ANYWHERE}};
 
-/* Returns the new mention, or NULL if `at` is NULL. */
-static struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
-                                   enum spring_feature feature, const char *at)
+struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
+                            enum spring_feature feature, const char *at)
 {
     if (!at)
         return NULL;
@@ -272,6 +278,22 @@ static void chat_features_read(struct mentions *mentions, const struct source_fi
         mention_add(mentions, file, FEATURE_REDIS_TO_USERS, sender);
 }
 
+/* WebFlux maps a path to a WebSocketHandler with a SimpleUrlHandlerMapping, and checks no origin.
+ */
+static void webflux_chat_read(struct mentions *mentions, const struct source_file *file)
+{
+    static const char *const map_calls[] = {"Map.of(", "mapOf(", "singletonMap(", ".put("};
+    const char *mapping = strstr(file->code, "SimpleUrlHandlerMapping");
+    if (!mapping ||
+        !(strstr(file->code, "WebSocketHandler") || import_has(path_base(file->path), "socket")))
+        return;
+
+    mention_add(mentions, file, FEATURE_WEBSOCKET, mapping);
+    mention_add(mentions, file, FEATURE_ALLOWED_ORIGINS, mapping);
+    for (size_t i = 0; i < sizeof map_calls / sizeof *map_calls; i++)
+        chat_endpoint_read(mentions, file, map_calls[i]);
+}
+
 void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
                    const char *path, FILE *http_lines)
 {
@@ -304,6 +326,10 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
         http_client_read(mentions, &file, http_lines);
     thread_pools_read(mentions, &file);
     chat_features_read(mentions, &file);
+    webflux_chat_read(mentions, &file);
+    code_settings_read(mentions, &file);
+    heartbeats_read(mentions, &file);
+    redis_startup_read(mentions, &file);
     calls_read(mentions, index, module, &file, http_client);
     source_close(&file);
 }

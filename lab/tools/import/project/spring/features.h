@@ -72,16 +72,26 @@ enum spring_feature {
     FEATURE_REDIS_TO_USERS, /* One file both listens to this broker and sends to WebSocket users. */
     FEATURE_KAFKA_TO_USERS,
     FEATURE_RABBIT_TO_USERS,
+    FEATURE_SERVLET,             /* The code uses an API that only a servlet container has. */
+    FEATURE_CODE_SETTING,        /* The code calls a setter of code_settings.c. */
+    FEATURE_BROKER_SCHEDULER,    /* The simple broker has the scheduler that heartbeats need. */
+    FEATURE_HEARTBEAT_SENT,      /* This is the first number of setHeartbeatValue. */
+    FEATURE_HEARTBEAT_EXPECTED,  /* This is its second number. */
+    FEATURE_LISTENER_CONTAINER,  /* Spring starts a RedisMessageListenerContainer bean. */
+    FEATURE_LISTENER_AT_STARTUP, /* A Redis listener is added before Spring starts the beans. */
+    FEATURE_LAZY_REDISSON,
     FEATURE_COUNT
 };
 
 struct mention {
     enum spring_feature feature;
     struct source_line source;
-    char *profile;           /* The condition of the @Profile around it, or "". */
-    char target[64];         /* A @FeignClient's service, an endpoint's path, or "". */
-    struct source_pool pool; /* Set for a STOMP channel and an executor bean. */
-    bool is_managed;         /* It is a builder that Spring Boot has configured. */
+    char *profile;                      /* The condition of the @Profile around it, or "". */
+    char target[64];                    /* A @FeignClient's service, an endpoint's path, or "". */
+    struct source_pool pool;            /* Set for a STOMP channel and an executor bean. */
+    char value[96];                     /* A setter's argument, as source_number_read gives it. */
+    const struct code_setting *setting; /* Set for FEATURE_CODE_SETTING. */
+    bool is_managed;                    /* It is a builder that Spring Boot has configured. */
     bool has_timeout,
         has_factory; /* Its file mentions a timeout, or a factory that may have one. */
 };
@@ -95,6 +105,10 @@ struct mentions {
  * URL or a service go to `http_lines`. */
 void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
                    const char *path, FILE *http_lines);
+/* Records a feature at a position in the file's `code`. Returns the new mention, which is valid
+ * until the next one is added, or NULL if `at` is NULL. */
+struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
+                            enum spring_feature feature, const char *at);
 void mentions_free(struct mentions *mentions);
 /* Returns true if the first file is better evidence that requests use a feature. The second may
  * be NULL. */

@@ -1,18 +1,22 @@
 /*
  * Collects a container's JVM options in the order that the java launcher applies them, and derives
- * the heap size, using HotSpot's rule for the default.
+ * the heap and the collector with the simulator's rules for HotSpot.
  */
 #include "lab/tools/import/project/spring/jvm.h"
 
 #include "lab/base/files/alloc.h"
+#include "lab/tools/import/common/server_defaults.h"
 #include "lab/tools/import/project/compose/world.h"
+#include "lab/tools/import/project/spring/chat.h"
+#include "sim/server/app/jvm_options.h"
 
-#define TR(en, ko)    tr(compose->import->language, en, ko)
-#define MIB           (UINT64_C(1) << 20)
-#define JVM_MIN_BYTES (192 * MIB) /* A lower limit leaves no room for a JVM's own 92 MiB. */
-/* HotSpot's MaxHeapSize before it is adjusted to the available memory. */
-#define DEFAULT_HEAP_BYTES (126 * MIB)
-#define BLANKS             " \t\r\n\"'"
+#define TR(en, ko)           tr(compose->import->language, en, ko)
+#define MIB                  (UINT64_C(1) << 20)
+#define JVM_MIN_BYTES        (192 * MIB) /* A lower limit leaves no room for a JVM's own 92 MiB. */
+#define HEAP_ALIGNMENT_BYTES (2 * MIB)
+/* Other options do not affect memory or speed, and a property could be a secret. */
+#define TUNING_PREFIXES "-XX: -Xm -Xss -Xlog -Xint -Xcomp -javaagent -agentlib -agentpath"
+#define BLANKS          " \t\r\n\"'"
 
 /* Returns what follows the program `java` in a command, or NULL. */
 static const char *find_java_arguments(const char *command)
@@ -57,8 +61,7 @@ static void variable_add(const struct compose_service *service, struct variables
         if (strcmp(variable->name, name) != 0)
             continue;
         variable->is_consumed =
-            variable->is_consumed ||
-            import_has(variable->value, "-Xmx|RAMPercentage=|max-old-space-size=");
+            variable->is_consumed || import_has(variable->value, "-Xm|-XX:|max-old-space-size=");
         arguments_add(options, variable->value, compose_variable_source(service, variable),
                       &(bool){false});
         return;
@@ -148,49 +151,177 @@ static const char *option_find(const struct variables *options, const char *pref
     return NULL;
 }
 
-static uint64_t percentage_of(uint64_t bytes, const char *option, uint64_t default_percent)
+static bool is_tuning_option(const struct variable *option)
 {
-    uint64_t percent = option ? strtoull(option, NULL, 10) : 0;
-    return bytes / MIB * (percent > 0 && percent <= 100 ? percent : default_percent) / 100 * MIB;
+    char prefix[16];
+    for (const char *rest = TUNING_PREFIXES; text_list_next(&rest, prefix, sizeof prefix);)
+        if (option->value[0] == 'j' && strncmp(option->name, prefix, strlen(prefix)) == 0)
+            return true;
+    return false;
 }
 
-/* MinRAMPercentage sets the maximum heap of a small container, despite its name. */
-static uint64_t default_heap_bytes(const struct variables *options, uint64_t limit, bool is_jvm)
+/* Applies the options, and names those that have no effect on the model. An option that OpenJDK 17
+ * refuses is no error, because the image may have another version. Returns how many there are. */
+static unsigned tuning_options_read(const struct compose *compose,
+                                    const struct compose_service *service,
+                                    const struct variables *words, struct jvm_options *options)
 {
-    const char *max_percentage = option_find(options, "-XX:MaxRAMPercentage=");
-    uint64_t memory = limit || !max_percentage ? limit : 4096 * MIB,
-             max_ram_heap = percentage_of(memory, max_percentage, 25),
-             min_ram_heap =
-                 percentage_of(memory, option_find(options, "-XX:MinRAMPercentage="), 50);
-    if (!is_jvm && !max_percentage)
-        return max_ram_heap;
-    if (min_ram_heap < DEFAULT_HEAP_BYTES)
-        return min_ram_heap;
-    return max_ram_heap > DEFAULT_HEAP_BYTES ? max_ram_heap : DEFAULT_HEAP_BYTES;
+    char names[600];
+    struct text unused = TEXT_CLEARED(names);
+    unsigned count = 0;
+    for (uint32_t i = 0; i < words->count; i++) {
+        const char *word = words->rows[i].name;
+        const unsigned ignored_count = options->ignored_count;
+        if (!is_tuning_option(&words->rows[i]))
+            continue;
+        count++;
+        if (app_jvm_option_read(options, word) && options->ignored_count == ignored_count)
+            continue;
+        /* The value is left out, because an agent's arguments can contain a key. */
+        text_printf(&unused, "%s%.*s", unused.used > 0 ? " " : "",
+                    (int)strcspn(word, strncmp(word, "-XX:", 4) == 0 ? "=" : "=:"), word);
+    }
+
+    if (unused.used > 0)
+        import_note(compose->import,
+                    TR("These JVM options of %s are not simulated: %s",
+                       "%s의 다음 JVM 옵션은 시뮬레이션하지 않습니다: %s"),
+                    service->name, names);
+    return count;
 }
 
-void jvm_write_heap_settings(const struct compose *compose, const struct compose_service *service)
+static void unread_options_note(const struct compose *compose,
+                                const struct compose_service *service)
 {
-    FILE *out = compose->import->world;
-    struct variables options = {0};
-    jvm_options_collect(service, &options);
-    const char *xmx = option_find(&options, "-Xmx"),
-               *old_space_size = option_find(&options, "--max-old-space-size=");
-    bool is_jvm = xmx || service->jvm;
-    uint64_t limit = compose_memory_limit(compose, service);
-    uint64_t heap = xmx              ? compose_parse_size(xmx)
-                    : old_space_size ? (strtoull(old_space_size, NULL, 10) % MIB) * MIB
-                                     : default_heap_bytes(&options, limit, is_jvm);
-    variables_free(&options);
+    if (spring_depends_on(service, "jvmFlags|applicationDefaultJvmArgs|JAVA_TOOL_OPTIONS") ||
+        (spring_depends_on(service, "bootRun|<jvmArguments>") && spring_depends_on(service, "-Xm")))
+        import_note(compose->import,
+                    TR("The JVM options in the build file of %s were not read. Set heap=, "
+                       "initial_heap= and gc= to model them.",
+                       "%s의 빌드 파일에 있는 JVM 옵션은 읽지 않았습니다. 모델에 반영하려면 heap=, "
+                       "initial_heap=, gc= 값을 지정하세요."),
+                    service->name);
+    if (service->spring && !starts_java(service) &&
+        (strstr(service->command, ".sh") || strstr(service->image_command, ".sh")))
+        import_note(compose->import,
+                    TR("The start script of %s was not read, so its JVM options are missing.",
+                       "%s의 시작 스크립트를 읽지 않아 그 안의 JVM 옵션은 반영되지 않았습니다."),
+                    service->name);
+}
+
+/* HotSpot rounds a size that it has computed up to the heap's alignment. */
+static uint64_t heap_align(uint64_t bytes)
+{
+    if (bytes % MIB == 0)
+        return bytes;
+    return (bytes / HEAP_ALIGNMENT_BYTES + 1) * HEAP_ALIGNMENT_BYTES;
+}
+
+static void heap_write(const struct compose *compose, const struct compose_service *service,
+                       struct jvm_options *options)
+{
+    const struct app_settings *settings = &options->config->settings;
+    if (!app_jvm_choose_heap(options) && options->heap_problem) {
+        import_note(compose->import,
+                    TR("The JVM of %s would not start (%s), but the model does.",
+                       "%s의 JVM은 기동하지 못하지만(%s) 모델에서는 기동합니다."),
+                    service->name, options->heap_problem);
+        options->initial_bytes = 0;
+        options->sets_initial_heap = false;
+        app_jvm_choose_heap(options);
+    }
+    const uint64_t heap = heap_align(settings->heap_bytes);
+    const uint64_t initial = heap_align(settings->initial_heap_bytes);
     if (heap < MIB || heap > MIB * MIB)
         return;
-    plan_write_setting(out, "heap", heap, UNIT_SIZE);
-    if (limit == 0 || limit >= JVM_MIN_BYTES || is_jvm)
+
+    /* Without a limit, the JVM's default depends on a host that the files do not describe. */
+    if (options->sets_max_heap || compose_memory_limit(compose, service) != 0 ||
+        initial > server_defaults_get(NULL, "heap")) {
+        plan_write_setting(compose->import->world, "heap", heap, UNIT_SIZE);
+    } else if (spring_chat_is_enabled(service)) {
+        char value[48];
+        server_defaults_append(&TEXT_CLEARED(value), NULL, "heap");
+        import_assume_setting(compose->import, "heap",
+                              TR("heap=%s: the files set no heap size and no memory limit. A real "
+                                 "JVM then takes a quarter of its host's memory.",
+                                 "heap=%s: 파일에 힙 크기와 메모리 한도가 없습니다. 이 경우 실제 "
+                                 "JVM은 호스트 메모리의 4분의 1을 사용합니다."),
+                              value);
+    }
+    if (options->sets_initial_heap)
+        plan_write_setting(compose->import->world, "initial_heap", initial, UNIT_SIZE);
+}
+
+static void collector_write(const struct compose *compose, const struct compose_service *service,
+                            const struct jvm_options *options)
+{
+    const struct kind *kind = catalog[KIND_SERVER];
+    if (!app_jvm_choose_collector(options)) {
+        import_note(compose->import,
+                    TR("The JVM of %s would not start with several collectors, but the model does.",
+                       "%s의 JVM은 GC를 여러 개 지정해 기동하지 못하지만 모델에서는 기동합니다."),
+                    service->name);
         return;
+    }
+
+    const uint32_t collector = options->config->settings.collector;
+    char name[16];
+    value_add_exact(&TEXT_CLEARED(name), collector, UNIT_CHOICE,
+                    kind->parameters[parameter_find(kind, "gc")].named);
+    if (collector != server_defaults_get(NULL, "gc"))
+        fprintf(compose->import->world, " gc=%s", name);
+}
+
+/* Returns false if nothing shows that the container runs a JVM. */
+static bool jvm_settings_write(const struct compose *compose, const struct compose_service *service,
+                               const struct variables *words)
+{
+    const uint64_t limit = compose_memory_limit(compose, service);
+    const unsigned cores = (compose_cpu_limit(compose, service) + 99) / 100;
+    struct app_config *config = xcalloc(1, sizeof *config);
+    config->ram_bytes = limit != 0 ? limit : server_defaults_get_host("ram");
+    config->cores = cores != 0 ? cores : server_defaults_get_host("cores");
+
+    struct jvm_options options = app_jvm_options_init(config);
+    const bool is_jvm = tuning_options_read(compose, service, words, &options) > 0 || service->jvm;
+    if (is_jvm) {
+        heap_write(compose, service, &options);
+        collector_write(compose, service, &options);
+        unread_options_note(compose, service);
+    }
+    free(config);
+    return is_jvm;
+}
+
+static void other_runtime_settings_write(const struct compose *compose,
+                                         const struct compose_service *service,
+                                         const struct variables *words)
+{
+    FILE *out = compose->import->world;
+    const char *old_space_size = option_find(words, "--max-old-space-size=");
+    const uint64_t limit = compose_memory_limit(compose, service);
+    const uint64_t heap =
+        old_space_size ? (strtoull(old_space_size, NULL, 10) % MIB) * MIB : limit / MIB / 4 * MIB;
+    if (heap < MIB)
+        return;
+    plan_write_setting(out, "heap", heap, UNIT_SIZE);
+    if (limit == 0 || limit >= JVM_MIN_BYTES)
+        return;
+
     plan_write_setting(out, "base_heap", limit / 32, UNIT_SIZE);
     plan_write_setting(out, "base_memory", limit / 4, UNIT_SIZE);
     compose_report_skipped(
         compose, service->line, service->name,
         "the memory limit is too small for a JVM, so base_heap and base_memory are estimates",
         "메모리 한도가 JVM을 실행하기에 너무 작아 base_heap과 base_memory에 추정값을 넣었습니다");
+}
+
+void jvm_write_heap_settings(const struct compose *compose, const struct compose_service *service)
+{
+    struct variables words = {0};
+    jvm_options_collect(service, &words);
+    if (!jvm_settings_write(compose, service, &words))
+        other_runtime_settings_write(compose, service, &words);
+    variables_free(&words);
 }

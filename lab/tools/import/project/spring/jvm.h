@@ -1,4 +1,4 @@
-/* Finds the options that reach a container's JVM, and the heap size that they set. */
+/* Finds the options that reach a container's JVM, and the heap and collector that they set. */
 #ifndef LAB_TOOLS_IMPORT_PROJECT_SPRING_JVM_H
 #define LAB_TOOLS_IMPORT_PROJECT_SPRING_JVM_H
 

@@ -7,10 +7,14 @@
 #include "lab/tools/import/project/compose/app_server.h"
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/boot.h"
+#include "lab/tools/import/project/spring/heartbeats.h"
 #include "lab/tools/import/project/spring/pool.h"
 #include "lab/tools/import/project/spring/stomp.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
+
+#define OTHER_SERVLET_STARTERS                                                                     \
+    "starter-websocket|starter.websocket|data-rest|starter-jersey|starter-web-services"
 
 /* --- Spring --- */
 
@@ -214,6 +218,62 @@ static void stack_import(struct compose *compose, const struct compose_service *
     import_fact(compose->import, "stack", NULL, features[FEATURE_STOMP], "%s",
                 "@EnableWebSocketMessageBroker");
     spring_stomp_pools_import(service, settings);
+    heartbeats_import(service, settings);
+}
+
+/* Spring Boot prefers servlets whenever the class path has them. A build may get them from a file
+ * that was not read, so the code counts as evidence too. */
+static bool stack_is_reactive(const struct compose_service *service)
+{
+    char type[PROPERTY_VALUE_BYTES];
+    if (compose_is_gateway(service) &&
+        !spring_depends_on(service, "gateway-mvc|gateway-server-webmvc|zuul"))
+        return true;
+    return spring_depends_on(service, "webflux") &&
+           !spring_depends_on(service, SPRING_SERVLET_STARTERS "|" OTHER_SERVLET_STARTERS) &&
+           !spring_feature(service, FEATURE_SERVLET).file &&
+           !import_has(spring_value(service, "spring.main.web-application-type", type), "servlet");
+}
+
+static void stack_check_tomcat(struct compose *compose, const struct compose_service *service)
+{
+    char type[PROPERTY_VALUE_BYTES];
+    if (!spring_depends_on(service, "starter-undertow|starter-jetty") &&
+        !import_has(spring_value(service, "spring.main.web-application-type", type), "reactive"))
+        return;
+
+    import_unknown_fact(compose->import, "maxThreads", NULL, service->source,
+                        TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
+    if (!service->is_worker)
+        import_assume(compose->import,
+                      TR("%s is modeled on Tomcat's thread pool, although its files select another "
+                         "server or the reactive stack.",
+                         "%s 앱은 다른 서버나 리액티브 스택을 쓰지만 Tomcat의 스레드 풀에서 "
+                         "동작한다고 가정합니다."),
+                      service->name);
+}
+
+/* Names the properties that change the real server, and that the model has a parameter for. */
+static void unread_properties_note(struct compose *compose, const struct compose_service *service)
+{
+    static const char *const rows[][2] = {
+        {"server.tomcat.keep-alive-timeout", "keepalive_timeout"},
+        {"server.netty.idle-timeout", "keepalive_timeout"},
+        {"server.tomcat.max-keep-alive-requests", "keepalive_requests"},
+        {"server.tomcat.threads.max-queue-capacity", "queue"},
+        {"server.http2.enabled", "http"},
+        {"server.ssl.key-store", "tls"},
+        {"spring.kafka.producer.properties.delivery.timeout.ms", "delivery.timeout.ms"}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows && !service->is_worker; i++) {
+        const struct property *property = properties_find(&service->spring->properties, rows[i][0]);
+        if (property)
+            import_note(
+                compose->import,
+                TR("%s:%u: %s was not imported. Set %s= to model it.",
+                   "%s:%u: %s 설정은 가져오지 않았습니다. 모델에 반영하려면 %s= 값을 지정하세요."),
+                import_short_path(compose->import, property->source.file), property->source.line,
+                rows[i][0], rows[i][1]);
+    }
 }
 
 static void server_port_import(const struct compose_service *service,
@@ -231,11 +291,7 @@ static void spring_settings_import(struct compose *compose, const struct compose
 {
     const struct properties *properties = &service->spring->properties;
     char value[PROPERTY_VALUE_BYTES];
-    bool is_reactive = (compose_is_gateway(service) &&
-                        !spring_depends_on(service, "gateway-mvc|gateway-server-webmvc|zuul")) ||
-                       (spring_depends_on(service, "webflux") &&
-                        !spring_depends_on(service, SPRING_SERVLET_STARTERS) &&
-                        spring_depends_on(service, "r2dbc|reactive"));
+    const bool is_reactive = stack_is_reactive(service);
     const struct property *virtual_threads =
         boot_setting_find(compose, service, "spring.threads.virtual.enabled", NULL, NULL);
     bool has_virtual_threads =
@@ -253,6 +309,8 @@ static void spring_settings_import(struct compose *compose, const struct compose
         datasource_import(compose, service, settings, needs->database);
     for (size_t i = 0; i < sizeof spring_settings / sizeof *spring_settings; i++) {
         const char *name = spring_settings[i].name, *parameter = spring_settings[i].parameter;
+        if (is_reactive && import_has(name, "tomcat"))
+            continue;
         const struct property *property =
             (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->is_worker)
                 ? boot_setting_find(compose, service, name, parameter, NULL)
@@ -262,14 +320,12 @@ static void spring_settings_import(struct compose *compose, const struct compose
                                    spring_settings[i].is_duration);
     }
     shutdown_default_apply(compose, service, settings);
-    if (!is_reactive && (spring_depends_on(service, "starter-undertow|starter-jetty") ||
-                         (spring_depends_on(service, "webflux") &&
-                          !spring_depends_on(service, SPRING_SERVLET_STARTERS))))
-        import_unknown_fact(compose->import, "maxThreads", NULL, service->source,
-                            TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
+    if (!is_reactive)
+        stack_check_tomcat(compose, service);
     if (has_virtual_threads && !is_reactive && !service->is_worker)
         virtual_threads_apply(compose, service, settings, virtual_threads);
     server_port_import(service, settings);
+    unread_properties_note(compose, service);
     source_transaction_facts_add(compose, service);
     circuit_breaker_suggest(compose, service, compose->import->component);
 }
