@@ -30,9 +30,7 @@ static bool redis_startup_is_annotated(const struct source_scope *method, const 
 static bool redis_startup_declares_container(const struct source_file *file, uint32_t type)
 {
     struct source_scope method = scope_method_at(file, type + 1);
-    if (file->is_kotlin && token_is(file, type - 1, ":") && token_is(file, type - 2, ")"))
-        method = scope_method_at(file, token_at(file, type - 2)->match - 1);
-    else if (file->is_kotlin && token_is(file, type - 1, "="))
+    if (file->is_kotlin && token_is(file, type - 1, ": =") && token_is(file, type - 2, ")"))
         method = scope_method_at(file, token_at(file, type - 2)->match - 1);
     return method.body != 0 && redis_startup_is_annotated(&method, "Bean") &&
            !token_find(file, method.body, method.end, "isAutoStartup setAutoStartup");
