@@ -9,7 +9,7 @@ from chat_site import PORTS, Site
 from chat_users import Load, Users
 from workspace import LOOPBACK, Workspace, expect, expect_equal
 
-# Chromium slows a tab's timers to one a minute after the tab has been hidden for 5 minutes.
+# Chromium slows a tab's timers to one a minute after the tab has been hidden for up to 5 minutes.
 HIDDEN_S = 720
 DEVTOOLS_PORT = 9222
 
