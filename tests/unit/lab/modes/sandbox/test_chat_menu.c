@@ -107,6 +107,13 @@ static void thirty_one_keys_build_the_recommended_chat(void **state)
         assert_int_equal(spof_marks_include_component(&lab->model, part->name),
                          list_has("nginx,db", part->name));
     }
+    assert_hides(lab, "only if frozen");
+
+    /* A frozen Redis stops the chat if only a push can reveal a gap. */
+    type(lab, "!");
+    run_command(lab, "set people catch_up_on_ack=no catch_up_interval=off");
+    type(lab, "!");
+    finish_work(lab);
     assert_shows(lab, "only if frozen: Redis");
     close_lab(ready_made);
     close_lab(lab);

@@ -161,6 +161,8 @@ static void the_largest_system_leaves_a_blank_row_at_80x24(void **state)
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = page_open(language, 80, 24);
         assert_true(open_word(&lab->model, "spring-chat"));
+        /* Users who fetch after each acknowledgment would have no downtime to show. */
+        run_command(lab, "set", "people catch_up_on_ack=no");
         run_command(lab, "run", "3s");
         type(lab, "!");
         run_command(lab, "power-cut", "redis-1");

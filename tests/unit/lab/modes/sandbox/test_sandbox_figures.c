@@ -167,7 +167,7 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          {"RabbitMQ is frozen.", "No message arrives", "cannot reach RabbitMQ"},
          "waiting to be processed"},
         {"spring-chat",
-         "run 12s;power-cut redis-1;run 7600ms",
+         "set people catch_up_on_ack=no;run 12s;power-cut redis-1;run 7600ms",
          {"Redis has no power.", "Not every subscription has moved", "subscription down"},
          "switched over"},
         {"spring-chat",
