@@ -10,6 +10,7 @@ struct usual {
     uint64_t base_memory, thread_memory;
     /* Size of an HTTP/1.1 keep-alive 200 response, or 0 if it is not sent in one piece. */
     uint32_t page_bytes;
+    uint32_t job_garbage_bytes, delivery_garbage_bytes;
     uint8_t sessions, publishes, subscribes, connection_threads, open_in_view, stomp;
 };
 

@@ -242,8 +242,7 @@ static void lifetime_time_out_phase(struct world *world, uint32_t id)
         exit_server_process(world, id, 0);
 }
 
-/* Exits the process after the current event. */
-static void schedule_server_exit(struct world *world, uint32_t id, uint64_t status)
+void lifetime_exit_soon(struct world *world, uint32_t id, uint64_t status)
 {
     static const struct payload empty_payload;
     struct server *server = server_of(world, id);
@@ -257,13 +256,13 @@ static void schedule_server_exit(struct world *world, uint32_t id, uint64_t stat
 
 void lifetime_aborts(struct world *world, uint32_t id)
 {
-    schedule_server_exit(world, id, SIGABRT_STATUS);
+    lifetime_exit_soon(world, id, SIGABRT_STATUS);
 }
 
 void lifetime_asked(struct world *world, uint32_t id, bool well)
 {
     if (!well && !app_survives_failed_calls(world, id)) {
-        schedule_server_exit(world, id, 1);
+        lifetime_exit_soon(world, id, 1);
     } else if (component_at(world, id)->life > 1) {
         lifetime_listens_anew(world, id);
     }

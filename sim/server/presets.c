@@ -24,6 +24,11 @@
 #define REACTOR_MIN_LOOPS      4u
 #define NETTY_SERVICE_NS       (239 * US_NS)
 
+/* A STOMP message to rooms of 1, 10 and 50 left 20, 54 and 209 KB of garbage (TRUTH ws.gc.garbage).
+ * These two figures exclude its entries in the queues, which stomp.c allocates. */
+#define STOMP_MESSAGE_GARBAGE_BYTES  14900u
+#define STOMP_DELIVERY_GARBAGE_BYTES 3350u
+
 /* Tomcat has the default of 1 ms, most of which is assumed for the application's own work. WebFlux
  * does the same work, and its framework costs 10 us less near saturation (TRUTH ws.request-cost).
  */
@@ -116,7 +121,7 @@ const struct preset server_presets[] = {
     ROW(WEBFLUX, DELIVERY_COST, 6600),
     /* Spring Boot 3.5.16 with STOMP and the simple broker, on Tomcat with the values above.  The
      * CPU times differed by a factor of three between two machines, so these lie between the two
-     * (docs/reference/answers-measured.md). */
+     * (docs/reference/answers-measured.md).  The garbage and the pauses are those of ws.gc.chat. */
     ROW(STOMP, MODEL, SERVER_BLOCKING),
     ROW(STOMP, MAX_THREADS, 200),
     ROW(STOMP, QUEUE, UNLIMITED),
@@ -129,7 +134,9 @@ const struct preset server_presets[] = {
     ROW(STOMP, CONN_MEMORY, STOMP_WEBSOCKET_BYTES),
     ROW(STOMP, DEFLATE, 1),
     ROW(STOMP, BASE_HEAP, 24 * MIB),
-    ROW(STOMP, ALLOC, 3000),
+    ROW(STOMP, ALLOC, STOMP_MESSAGE_GARBAGE_BYTES),
+    ROW(STOMP, GC_PAUSE_BASE, 50 * MS_NS),
+    ROW(STOMP, GC_PAUSE_PER_MB, 250 * US_NS),
     ROW(STOMP, BASE_MEMORY, 124 * MIB),
     ROW(STOMP, SEND_BUFFER, 512 * 1024),
     ROW(STOMP, MESSAGE_COST, 95 * US_NS),
@@ -196,6 +203,15 @@ uint64_t server_upgrade_ns(const struct world *world, uint32_t id)
     if (parameter_get(world, id, SERVER_STACK) == STACK_WEBFLUX && service_ns == WEBFLUX_SERVICE_NS)
         return NETTY_SERVICE_NS;
     return service_ns;
+}
+
+uint32_t server_delivery_garbage_bytes(const struct world *world, uint32_t id)
+{
+    /* An alloc= of the user's own covers the whole message. */
+    if (parameter_get(world, id, SERVER_STACK) == STACK_STOMP &&
+        parameter_get(world, id, SERVER_ALLOC) == STOMP_MESSAGE_GARBAGE_BYTES)
+        return STOMP_DELIVERY_GARBAGE_BYTES;
+    return 0;
 }
 
 uint64_t server_long_poll_bytes(const struct world *world, uint32_t id)

@@ -10,6 +10,7 @@
 #include "sim/net/protocol.h"
 #include "sim/pool/pool_parameters.h"
 #include "sim/server/app/app.h"
+#include "sim/server/jvm/g1.h"
 #include "sim/server/server_state.h"
 
 static struct row_links noted_links(const struct world *world, const struct server *v)
@@ -163,6 +164,8 @@ static void usual_read(struct world *world, uint32_t id)
     v->usual.idle_ns = parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT);
     v->usual.base_memory = parameter_get(world, id, SERVER_BASE_MEMORY);
     v->usual.thread_memory = parameter_get(world, id, SERVER_THREAD_MEMORY);
+    v->usual.job_garbage_bytes = (uint32_t)parameter_get(world, id, SERVER_ALLOC);
+    v->usual.delivery_garbage_bytes = server_delivery_garbage_bytes(world, id);
     v->usual.page_bytes = answer_page_bytes(world, id);
     v->usual.sessions = !text_same_key(parameter_text(world, id, SERVER_SESSIONS), "no");
     v->usual.publishes = bus_publishes(world, id);
@@ -300,6 +303,9 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
     case SERVER_EVENT_COLLECTED:
         server_of(world, id)->may_accept = 1; /* it heard of no connection meanwhile */
         heap_collected(world, id);
+        break;
+    case SERVER_EVENT_MARKED:
+        g1_finish_marker(world, id, event->payload.u32[0]);
         break;
     case SERVER_EVENT_LIFE:
         lifetime_due(world, id);

@@ -37,6 +37,13 @@ static bool read_heap_live(struct world *world, uint32_t id, struct value *value
     return metric_result(value, heap_live(&server_of(world, id)->heap));
 }
 
+static bool read_heap_live_share(struct world *world, uint32_t id, struct value *value)
+{
+    const uint64_t size = parameter_get(world, id, SERVER_HEAP);
+    const uint64_t live = heap_live(&server_of(world, id)->heap);
+    return metric_result(value, (live < size ? live : size) * (100ull * PERCENT_ONE) / size);
+}
+
 static bool read_gc_share(struct world *world, uint32_t id, struct value *value)
 {
     value->number = component_at(world, id)->up ? (int64_t)heap_share(world, id) : 0;
@@ -313,6 +320,15 @@ const struct metric server_metrics[] = {
      "The part of messages_dropped for which the server could not reach its database",
      "messages_dropped 중 서버가 DB에 연결할 수 없었던 메시지 수", .sense = SENSE_HARM,
      .flags = METRIC_UNSCRAPED},
+    {"heap_live_share", UNIT_PERCENT, METRIC_GAUGE, 0, read_heap_live_share,
+     "Live data as a share of the maximum heap", "최대 힙에서 라이브 데이터가 차지하는 비율",
+     .sense = SENSE_NEUTRAL},
+    {"gc_full_count", UNIT_COUNT, COUNTER_MEMBER(heap.full_count),
+     "The part of gc_count that compacted the whole heap",
+     "gc_count 중 힙 전체를 정리한 Full GC 횟수", .sense = SENSE_NEUTRAL},
+    {"gc_cpu_total", UNIT_DURATION, COUNTER_MEMBER(heap.cpu_total_ns),
+     "Total CPU time of the GC threads, including G1's concurrent marking",
+     "G1의 동시 마킹을 포함한 GC 스레드의 CPU 시간 합계", .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS,
 };
 const unsigned server_metric_count = sizeof server_metrics / sizeof *server_metrics;

@@ -190,16 +190,18 @@ const struct parameter server_parameters[] = {
          "disables GC",
          "가비지 컬렉터. GC 중에는 모든 스레드가 멈춥니다(ws.gc.curve). none이면 GC를 하지 "
          "않습니다"},
-    [SERVER_ALLOC] =
-        {"alloc", UNIT_SIZE, 0, 1000000000, "20KB", NULL, true,
-         "Short-lived heap allocation per request or message. Tomcat allocates 3 KB per message "
-         "(ws.cliff.chat)",
-         "요청이나 메시지당 임시 힙 할당량. Tomcat은 메시지당 3 KB를 할당합니다(ws.cliff.chat)"},
+    [SERVER_ALLOC] = {"alloc", UNIT_SIZE, 0, 1000000000, "20KB", NULL, true,
+                      "Short-lived heap allocation per request or message. Tomcat allocates 3 KB "
+                      "per message (ws.cliff.chat). STOMP allocates 14.9 KB, and 3.35 KB for each "
+                      "recipient unless you change this value (ws.gc.garbage)",
+                      "요청이나 메시지당 임시 힙 할당량. Tomcat은 메시지당 3 KB를 "
+                      "할당합니다(ws.cliff.chat). STOMP는 14.9 KB를 할당하고, 이 값을 바꾸지 "
+                      "않으면 수신자마다 3.35 KB를 더 할당합니다(ws.gc.garbage)"},
     [SERVER_GC_PAUSE_BASE] = {"gc_pause_base", UNIT_DURATION, 0, YEAR_NS, "17ms", NULL, true,
-                              "Fixed cost of a full GC pause. gc_pause_per_mb is added per MiB of "
-                              "live data (ws.gc.serial.model)",
-                              "Full GC의 기본 정지 시간. 라이브 데이터 1 MiB마다 gc_pause_per_mb가 "
-                              "더해집니다(ws.gc.serial.model)"},
+                              "Fixed cost of a full GC pause, and of G1's concurrent marking. "
+                              "gc_pause_per_mb is added per MiB of live data (ws.gc.serial.model)",
+                              "Full GC 정지와 G1 동시 마킹의 기본 비용. 라이브 데이터 1 MiB마다 "
+                              "gc_pause_per_mb가 더해집니다(ws.gc.serial.model)"},
     [SERVER_GC_PAUSE_PER_MB] =
         {"gc_pause_per_mb", UNIT_DURATION, 0, YEAR_NS, "0.1ms", NULL, true,
          "GC pause per MiB of live data, divided among the collector's threads. Measured: 0.1 ms "
@@ -429,10 +431,11 @@ const struct parameter server_parameters[] = {
          "뒤입니다(stack=stomp)"},
     [SERVER_INITIAL_HEAP] =
         {"initial_heap", UNIT_JVM, 1 << 20, TIB, "heap", "heap=max", true,
-         "Initial heap size (-Xms). A smaller heap is collected more often, and "
-         "grows until 40% of its space for live data is free",
-         "초기 힙 크기(-Xms). 작게 시작한 힙은 GC가 더 잦으며, 라이브 데이터 "
-         "공간의 40%가 빌 때까지 커집니다"},
+         "Initial heap size (-Xms). A smaller heap is collected more often, needs less RAM, and "
+         "grows until 40% of its space for live data is free. A JVM without -Xms starts with 1/64 "
+         "of the RAM",
+         "초기 힙 크기(-Xms). 작게 시작한 힙은 GC가 더 잦고 RAM을 덜 쓰며, 라이브 데이터 공간의 "
+         "40%가 빌 때까지 커집니다. -Xms가 없는 JVM은 RAM의 64분의 1로 시작합니다"},
     [SERVER_CONFIG_FILE] = {"config-file", UNIT_TEXT, 0, 0, "", NULL, false,
                             "Path of Spring Boot's application.yml. Each start reads it, and its "
                             "values replace the parameters",
@@ -457,6 +460,11 @@ const struct parameter server_parameters[] = {
          "history_route가 실패했을 때의 동작. close는 WebSocket을 닫고, reply는 HTTP로 조회할 "
          "때처럼 "
          "연결을 유지한 채 에러를 반환합니다"},
+    [SERVER_EXIT_ON_OOM] = {"ExitOnOutOfMemoryError", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+                            "Whether the JVM exits with status 3 at its first OutOfMemoryError, "
+                            "instead of hanging (-XX:+ExitOnOutOfMemoryError)",
+                            "첫 OutOfMemoryError에서 JVM이 멈춰 있지 않고 종료 코드 3으로 종료할지 "
+                            "여부(-XX:+ExitOnOutOfMemoryError)"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

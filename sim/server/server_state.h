@@ -26,6 +26,7 @@
 #include "sim/server/chat/stomp.h"
 #include "sim/server/http/calls.h"
 #include "sim/server/jvm/heap.h"
+#include "sim/server/jvm/history.h"
 #include "sim/server/server.h"
 #include "sim/server/cached_settings.h"
 
@@ -263,6 +264,7 @@ struct server {
     uint64_t messages_dropped, messages_without_database;
     ref app;             /* What the process has read from its files (app/start.c), or 0. */
     uint32_t room_users; /* The channels for which room_counts_channel is true. */
+    struct heap_history heap_history;
 };
 
 /* The numbers of its events. */
@@ -286,7 +288,8 @@ enum server_event {
     SERVER_EVENT_POOL,
     SERVER_EVENT_RUN,
     SERVER_EVENT_SCANNED, /* The broker has found the subscribers for the job u32[0]. */
-    SERVER_EVENT_STATS
+    SERVER_EVENT_STATS,
+    SERVER_EVENT_MARKED /* The marking thread u32[0] of G1 is done. */
 };
 
 /* What the upper half of a socket's cookie says it is; the lower one is its row. */
@@ -363,6 +366,8 @@ void lifetime_listens_anew(struct world *world, uint32_t id); /* acceptCount= or
 void lifetime_begin_failing(struct world *world, uint32_t id);
 void lifetime_end(struct world *world, uint32_t id);    /* SIGTERM */
 void lifetime_aborts(struct world *world, uint32_t id); /* SIGABRT, when this event is over */
+/* Exits the process after the current event. */
+void lifetime_exit_soon(struct world *world, uint32_t id, uint64_t status);
 void lifetime_asked(struct world *world, uint32_t id, bool well); /* calls_at_start= is over */
 void lifetime_due(struct world *world, uint32_t id);
 void lifetime_thaw(struct world *world, uint32_t id);
@@ -580,6 +585,8 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 uint64_t server_http_connection_bytes(const struct world *world, uint32_t id);
 /* Returns the mean CPU time of a WebSocket handshake. */
 uint64_t server_upgrade_ns(const struct world *world, uint32_t id);
+/* Returns the garbage that each recipient of a message adds to `alloc`. */
+uint32_t server_delivery_garbage_bytes(const struct world *world, uint32_t id);
 /* The heap of a connection whose request is waiting. Tomcat keeps that request's buffers. */
 uint64_t server_long_poll_bytes(const struct world *world, uint32_t id);
 

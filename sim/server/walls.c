@@ -84,6 +84,7 @@ static void hit(const struct world *world, struct server *v, enum server_wall wa
 COLD static void look_at_shares(struct world *world, uint32_t id, struct server *v)
 {
     v->looked_ns = world->now_ns;
+    heap_history_record(world, id);
     hit(world, v, WALL_CPU, world->now_ns >= SECOND_NS && cpu_share(world, id) >= CPU_FULL);
     hit(world, v, WALL_GC, heap_share(world, id) >= GC_HALF);
 }

@@ -262,6 +262,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     user_view_snapshot(world, &look->crowd);
     history_view_take(world, look->crowd.client, &look->history);
     server_walls_take(world, &look->walls);
+    heap_history_take_view(world, look->walls.server, &look->heap);
     look_ring_take(&look->ring, world);
     look_ids_take(&look->ids, world);
     look_waits_take(&look->waits, world, hidden, user);

@@ -16,6 +16,7 @@
 #include "lab/session/snapshot/status.h"
 #include "sim/ledger/write_totals.h"
 #include "sim/machine/next_fault.h"
+#include "sim/server/jvm/history.h"
 #include "sim/server/server.h"
 #include "sim/sim.h"
 #include "sim/client/user_view.h"
@@ -129,6 +130,7 @@ struct look {
     struct user_snapshot crowd;
     struct history_view history;
     struct server_walls walls;
+    struct heap_view heap; /* It belongs to the server of `walls`. */
     struct look_ring ring;
     struct look_ids ids;
     struct look_waits waits;

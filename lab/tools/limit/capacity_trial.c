@@ -32,8 +32,9 @@
 /* A thread that waits for the pool or the CPU is busy too, so such a small lead does not count. */
 #define CAUSE_TIE 0.95
 
-/* The share of each resource that a load may use. G1 needs free regions to copy into. */
-static const double max_use[CAPACITY_RESOURCES] = {1, 0.95, 0.98, 0.98, 0.98, 0.98};
+/* The share of each resource that a load may use. A trial is too short to see the full GCs that
+ * begin when 90% of the heap is live (TRUTH ws.gc.chat). */
+static const double max_use[CAPACITY_RESOURCES] = {1, 0.9, 0.98, 0.98, 0.98, 0.98};
 
 static const struct goals default_goals = {.count = 0};
 

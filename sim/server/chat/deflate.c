@@ -59,7 +59,9 @@ uint32_t deflate_open(struct world *world, uint32_t server, struct channel *chan
 {
     channel->flags |= CHANNEL_DEFLATE;
     if ((channel->flags & CHANNEL_LONG_CHAT) != 0)
-        channel->deflate = (struct deflate_streams){ZLIB_DEFLATER_WINDOW_BYTES, ZLIB_WINDOW_BYTES};
+        channel->deflate = (struct deflate_streams){.sent = ZLIB_DEFLATER_WINDOW_BYTES,
+                                                    .received = ZLIB_WINDOW_BYTES};
+    channel->deflate.buffer_taken = server_of(world, server)->heap.life;
     server_of(world, server)->native_bytes += deflate_native_bytes(channel);
     return deflate_has_heap_buffers(world, server) ? TOMCAT_DEFLATE_HEAP_BYTES : 0;
 }
@@ -77,9 +79,11 @@ void deflate_sent(struct world *world, uint32_t server, struct channel *channel,
     channel->deflate.sent = (uint32_t)min_u64(
         channel->deflate.sent + ws_data_bytes(frame_bytes, false), ZLIB_DEFLATER_WINDOW_BYTES);
     server_of(world, server)->native_bytes += deflate_native_bytes(channel) - before;
-    /* Tomcat passes its write buffer on with the frame and allocates a new one. */
+    /* Tomcat passes its write buffer on with the frame and allocates a new one, which lives until
+     * the next frame. */
     if (deflate_has_heap_buffers(world, server))
-        heap_add_garbage(world, server, TOMCAT_WRITE_BUFFER_BYTES);
+        channel->deflate.buffer_taken =
+            heap_replace(world, server, TOMCAT_WRITE_BUFFER_BYTES, channel->deflate.buffer_taken);
 }
 
 void deflate_received(struct world *world, uint32_t server, struct channel *channel,

@@ -11,6 +11,7 @@
  * size of its stream's window. */
 struct deflate_streams {
     uint32_t sent, received;
+    uint32_t buffer_taken, unused; /* What heap_replace returned for Tomcat's write buffer. */
 };
 
 struct channel;

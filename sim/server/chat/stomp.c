@@ -163,6 +163,8 @@ static void start_outbound(struct world *world, uint32_t id)
     const struct job *slice = job_at(world, server, job);
     release_heap(server, slice, delivery_bytes(slice));
     server->stomp.outbound.taken += job_end(slice) - slice->at;
+    heap_add_garbage(world, id,
+                     (uint64_t)(job_end(slice) - slice->at) * server->usual.delivery_garbage_bytes);
     stomp_acquire_outbound_thread(world, id, job);
     if (slice->type == WS_CONNECT)
         stomp_session_open(world, id, job);
@@ -201,6 +203,6 @@ void stomp_end(struct world *world, uint32_t id)
     reset_pool(world, &stomp->outbound);
     broker_cache_clear(world, &stomp->cache);
     stomp->subscriptions = stomp->queued_bytes = stomp->blocked_writes = 0;
-    stomp->heartbeat_due_ns = 0;
+    stomp->heartbeat_due_ns = stomp->heartbeat_visited = 0;
     world_cancel_timer(world, &stomp->stats_timer);
 }

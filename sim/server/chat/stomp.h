@@ -37,6 +37,8 @@ struct stomp {
     uint64_t blocked_writes;   /* The outbound threads that wait for a stalled client. */
     uint64_t cache_misses;     /* This counter outlives the process. */
     uint64_t heartbeat_due_ns; /* The next run of the heartbeat task, or 0 if none needs it. */
+    uint64_t heartbeat_began_ns,
+        heartbeat_visited; /* The task has visited this many channels since. */
     event_id stats_timer;
 };
 

@@ -9,6 +9,9 @@
 #include "sim/server/server_state.h"
 
 #define STOMP_HEARTBEAT_MULTIPLIER 3
+/* After this many sessions, the task waits for the time that their writes take. At one instant,
+ * the heartbeats of a large server would overflow its network queue. */
+#define STOMP_HEARTBEAT_BATCH 2048
 
 uint64_t stomp_heartbeat_negotiate(struct world *world, uint32_t id, uint32_t channel,
                                    uint64_t client_ns)
@@ -41,15 +44,15 @@ uint64_t stomp_heartbeat_due_ns(const struct world *world, uint32_t id)
 void stomp_heartbeat_send(struct world *world, uint32_t id, uint32_t channel)
 {
     static const struct message frame = {.bytes = WS_HEARTBEAT_BYTES, .type = WS_HEARTBEAT};
-    const struct channel *session = channel_at(world, server_of(world, id), channel);
+    struct channel *session = channel_at(world, server_of(world, id), channel);
     if (session->socket != 0 && (session->flags & CHANNEL_FULL) == 0)
-        tcp_send(world, session->socket, id, &frame);
+        channel_send_frame(world, id, session, &frame);
 }
 
 static void stomp_heartbeat_visit(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *session = channel_at(world, server_of(world, id), channel);
-    if (session->heartbeat_ns == 0)
+    if (session->state == CHANNEL_FREE || session->socket == 0 || session->heartbeat_ns == 0)
         return;
 
     if (world->now_ns - session->handled_ns > STOMP_HEARTBEAT_MULTIPLIER * session->heartbeat_ns) {
@@ -67,13 +70,23 @@ void stomp_heartbeat_run_task(struct world *world, uint32_t id)
     if (stomp_heartbeat_due_ns(world, id) > world->now_ns)
         return;
 
-    const uint64_t interval_ns = parameter_get(world, id, SERVER_HEARTBEAT);
-    server->stomp.heartbeat_due_ns = 0;
-    if (interval_ns != 0)
-        server->stomp.heartbeat_due_ns = world->now_ns + interval_ns;
-
-    for (uint32_t channel = server->pinged.first, next; channel != 0; channel = next) {
-        next = channel_at(world, server, channel)->after;
-        stomp_heartbeat_visit(world, id, channel);
+    struct stomp *stomp = &server->stomp;
+    if (stomp->heartbeat_visited == 0)
+        stomp->heartbeat_began_ns = world->now_ns;
+    const uint64_t end =
+        min_u64(stomp->heartbeat_visited + STOMP_HEARTBEAT_BATCH, server->channels.used);
+    while (stomp->heartbeat_visited < end)
+        stomp_heartbeat_visit(world, id, (uint32_t)++stomp->heartbeat_visited);
+    if (end < server->channels.used) {
+        stomp->heartbeat_due_ns =
+            world->now_ns + 1 +
+            STOMP_HEARTBEAT_BATCH * parameter_get(world, id, SERVER_DELIVERY_COST);
+        return;
     }
+
+    const uint64_t interval_ns = parameter_get(world, id, SERVER_HEARTBEAT);
+    stomp->heartbeat_visited = stomp->heartbeat_due_ns = 0;
+    if (interval_ns != 0)
+        stomp->heartbeat_due_ns =
+            max_u64(stomp->heartbeat_began_ns + interval_ns, world->now_ns + 1);
 }

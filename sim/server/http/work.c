@@ -253,13 +253,25 @@ COLD static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
     return status == 200;
 }
 
+/* A STOMP heartbeat reaches no handler, and leaves about as much garbage as a delivery. */
+static uint32_t job_garbage_bytes(const struct server *server, const struct job *job)
+{
+    if (job->type == WS_PONG)
+        return 0;
+    if (job->type == WS_HEARTBEAT && server->usual.delivery_garbage_bytes != 0)
+        return server->usual.delivery_garbage_bytes;
+    return server->usual.job_garbage_bytes;
+}
+
 void work_run(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
     j->state = JOB_WORKS;
     j->worked = 1;
-    j->heap_bytes = j->type == WS_PONG ? 0 : heap_work(world, id);
+    j->heap_bytes = job_garbage_bytes(v, j);
+    if (j->type != WS_PONG)
+        heap_work(world, id, j->heap_bytes);
     if (v->heap.lacking != 0)
         return; /* an OutOfMemoryError follows */
     if (!v->usual.sessions || visitor_known(world, id, job))

@@ -5,14 +5,16 @@
  * room is there already.  An OutOfMemoryError is thrown where a full collection has left less than
  * what somebody wants.  Then nothing is accepted or answered any more, as the thread that accepts
  * died of it (TRUTH ws.oom.tomcat.cliff); each message that comes makes a thread try again, which
- * costs a full collection.  Node's V8 aborts the process instead.
+ * costs a full collection.  Heartbeats do not change that (TRUTH ws.gc.full-heap).  Node's V8
+ * aborts the process instead, and a JVM with ExitOnOutOfMemoryError exits.
  */
 #include "sim/engine/minmax.h"
 #include "sim/engine/component_log.h"
 #include "sim/server/server_state.h"
 
-#define SHARE_CLOCK 10u /* how much slower the clock of the meter of pauses runs */
-#define SHARE_FULL  (100 * PERCENT_ONE)
+#define SHARE_CLOCK        10u /* how much slower the clock of the meter of pauses runs */
+#define EXIT_ON_OOM_STATUS 3u
+#define SHARE_FULL         (100 * PERCENT_ONE)
 
 static struct heap *heap_of(const struct world *world, uint32_t id)
 {
@@ -55,19 +57,36 @@ uint32_t heap_take(struct world *world, uint32_t id, uint64_t bytes)
     return heap->life;
 }
 
+static void heap_forget_age(struct heap *heap, uint64_t bytes, uint32_t taken)
+{
+    if (taken == heap->life)
+        heap->fresh = gc_subtract(heap->fresh, bytes);
+    else if (taken + 1 == heap->life)
+        heap->aged = gc_subtract(heap->aged, bytes);
+}
+
 void heap_give(struct heap *heap, uint64_t bytes, uint32_t taken)
 {
     heap->kept -= bytes;
-    if (taken == heap->life)
-        heap->fresh -= bytes < heap->fresh ? bytes : heap->fresh;
+    heap_forget_age(heap, bytes, taken);
 }
 
-uint32_t heap_work(struct world *world, uint32_t id)
+uint32_t heap_replace(struct world *world, uint32_t id, uint64_t bytes, uint32_t taken)
 {
-    uint32_t bytes = (uint32_t)parameter_get(world, id, SERVER_ALLOC);
+    struct heap *heap = heap_of(world, id);
+    allocate(world, id, bytes);
+    if (taken != heap->life) {
+        heap_forget_age(heap, bytes, taken);
+        heap->fresh = min_u64(heap->fresh + bytes, heap->kept);
+        heap->dirty_cards++;
+    }
+    return heap->life;
+}
+
+void heap_work(struct world *world, uint32_t id, uint32_t bytes)
+{
     allocate(world, id, bytes);
     heap_of(world, id)->working += bytes;
-    return bytes;
 }
 
 void heap_worked(struct world *world, uint32_t id, uint32_t bytes)
@@ -83,11 +102,13 @@ void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
 void heap_touch_steady_state(struct world *world, uint32_t id)
 {
     struct heap *heap = heap_of(world, id);
-    gc_grow(world, id, heap);
-    if (collector_of(world, id) != GC_NONE && !heap_stands(heap))
-        gc_done(world, id, heap);
-    heap->touched = max_u64(
-        heap->touched, gc_steady_state_bytes(collector_of(world, id), heap->size, heap_live(heap)));
+    /* A heap with generations grows only in a full collection, once its old one is too small. */
+    const enum collector collector = collector_of(world, id);
+    if (collector == GC_G1 || heap_live(heap) > gc_spaces(collector, heap->size).old)
+        gc_grow(world, id, heap);
+    if (collector != GC_NONE && !heap_stands(heap))
+        gc_compact(world, id, heap);
+    heap->touched = max_u64(heap->touched, gc_steady_state_bytes(world, id, heap));
 }
 
 /* --- the process ---------------------------------------------------------------------------- */
@@ -99,10 +120,7 @@ void heap_start(struct world *world, uint32_t id)
     meter_start(&heap->pauses, world->now_ns / SHARE_CLOCK);
     heap->base = parameter_get(world, id, SERVER_BASE_HEAP);
     heap_take(world, id, heap->base);
-    heap->fresh = 0; /* the program is loaded, and old */
-    heap->tenured = heap->base;
-    gc_grow(world, id, heap);
-    heap->room = gc_room(world, id, heap);
+    gc_start(world, id, heap);
     heap->due = heap->lacking != 0;
 }
 
@@ -112,7 +130,10 @@ void heap_stop(struct world *world, uint32_t id)
     *heap = (struct heap){.count = heap->count,
                           .pause_total_ns = heap->pause_total_ns,
                           .pause_max_ns = heap->pause_max_ns,
-                          .oom = heap->oom};
+                          .oom = heap->oom,
+                          .full_count = heap->full_count,
+                          .cpu_total_ns = heap->cpu_total_ns};
+    heap_history_record(world, id);
 }
 
 void heap_changed(struct world *world, uint32_t id)
@@ -139,10 +160,12 @@ static void collect(struct world *world, uint32_t id)
     struct gc_plan plan;
     gc_plan(world, id, heap, &plan);
     heap->due = 0;
-    heap->full = plan.full;
+    heap->kind = (uint16_t)plan.kind;
+    heap->cpu_total_ns += plan.threads * cpu_time_ns(world, id, plan.pause_ns);
     heap->threads = (uint16_t)plan.threads;
     heap->began_ns = world->now_ns;
     heap->before = heap->used;
+    heap_history_record(world, id);
     meter_set(&heap->pauses, world->now_ns / SHARE_CLOCK, SHARE_FULL);
     cpu_stop_world(world, id, SERVER_EVENT_COLLECTED);
     tcp_process_paused(world, id); /* the kernel goes on, the process hears of it later */
@@ -168,6 +191,8 @@ static void out_of_memory(struct world *world, uint32_t id)
     }
     component_log_at(world, id, SEVERITY_ERROR, "java.lang.OutOfMemoryError: Java heap space");
     trace(world, id, TRACE_HEAP_FULL, heap_live(heap), 0);
+    if (parameter_get(world, id, SERVER_EXIT_ON_OOM) != 0)
+        lifetime_exit_soon(world, id, EXIT_ON_OOM_STATUS);
 }
 
 COLD bool heap_settle(struct world *world, uint32_t id)
@@ -201,13 +226,18 @@ static void note_collection(struct world *world, uint32_t id)
                             .after = heap->used,
                             .pause_ns = pause_ns,
                             .number = heap->life,
-                            .full = heap->full};
+                            .kind = heap->kind};
     heap->life++;
     heap->count++;
     heap->pause_total_ns += pause_ns;
+    if (heap->kind == COLLECTION_FULL) {
+        heap->full_count++;
+        heap->full_pause_ns = pause_ns;
+    }
     if (heap->pause_max_ns < pause_ns)
         heap->pause_max_ns = pause_ns;
     meter_set(&heap->pauses, world->now_ns / SHARE_CLOCK, 0);
+    heap_history_record(world, id);
     trace(world, id, TRACE_COLLECTED, heap->used, pause_ns);
 }
 

@@ -46,7 +46,7 @@ static void heap_info(const struct world *world, uint32_t id, struct text *text)
     const struct heap *heap = &server_of(world, id)->heap;
     enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
     uint64_t size = heap->size, region = gc_region(parameter_get(world, id, SERVER_HEAP));
-    uint64_t live = heap_live(heap), young = heap->used > live ? heap->used - live : 0;
+    uint64_t young = gc_subtract(heap->used, heap->tenured);
     text_add(text, "1:\n");
     if (collector == GC_SERIAL || collector == GC_PARALLEL) {
         generations_add(heap, collector, size, text);
@@ -65,15 +65,20 @@ static void heap_info(const struct world *world, uint32_t id, struct text *text)
 
 /* --- -Xlog:gc ------------------------------------------------------------------------------- */
 
-static const char *cause_of(enum collector collector, bool full)
+static const char *cause_of(enum collector collector, enum collection_kind kind)
 {
-    static const char *const causes[][2] = {
-        [GC_G1] = {"Pause Young (Normal) (G1 Evacuation Pause) ",
-                   "Pause Full (G1 Compaction Pause) "},
-        [GC_PARALLEL] = {"Pause Young (Allocation Failure) ", "Pause Full (Ergonomics) "},
-        [GC_SERIAL] = {"Pause Young (Allocation Failure) ", "Pause Full (Allocation Failure) "},
-    };
-    return causes[collector][full];
+    static const char *const g1_causes[] = {
+        [COLLECTION_YOUNG] = "Pause Young (Normal) (G1 Evacuation Pause) ",
+        [COLLECTION_CONCURRENT_START] = "Pause Young (Concurrent Start) (G1 Evacuation Pause) ",
+        [COLLECTION_PREPARE_MIXED] = "Pause Young (Prepare Mixed) (G1 Evacuation Pause) ",
+        [COLLECTION_MIXED] = "Pause Young (Mixed) (G1 Evacuation Pause) ",
+        [COLLECTION_FULL] = "Pause Full (G1 Compaction Pause) "};
+    if (collector == GC_G1)
+        return g1_causes[kind];
+    if (kind != COLLECTION_FULL)
+        return "Pause Young (Allocation Failure) ";
+    return collector == GC_PARALLEL ? "Pause Full (Ergonomics) "
+                                    : "Pause Full (Allocation Failure) ";
 }
 
 static void log_head(struct text *text, uint64_t at_ns)
@@ -88,8 +93,8 @@ static void collection_add(struct text *text, const struct collection *c, enum c
 {
     log_head(text, c->at_ns);
     text_printf(text, "GC(%u) %s%" PRIu64 "M->%" PRIu64 "M(%" PRIu64 "M) ", c->number,
-                cause_of(collector, c->full != 0), (c->before < size ? c->before : size) >> 20,
-                c->after >> 20, size >> 20);
+                cause_of(collector, (enum collection_kind)c->kind),
+                (c->before < size ? c->before : size) >> 20, c->after >> 20, size >> 20);
     text_add_fixed(text, (int64_t)(c->pause_ns / US_NS), 3);
     text_add(text, "ms\n");
 }

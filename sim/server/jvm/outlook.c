@@ -15,7 +15,7 @@ uint64_t outlook_heap_bytes(const struct world *world, uint32_t server, uint64_t
     heap.kept += added_live;
     if (collector == GC_G1 || added_live != 0)
         gc_grow(world, server, &heap);
-    return max_u64(heap.touched, gc_steady_state_bytes(collector, heap.size, heap_live(&heap)));
+    return max_u64(heap.touched, gc_steady_state_bytes(world, server, &heap));
 }
 
 uint64_t outlook_window_bytes(const struct world *world, uint32_t server)

@@ -236,8 +236,10 @@ static void heap_write(const struct compose *compose, const struct compose_servi
         return;
 
     /* Without a limit, the JVM's default depends on a host that the files do not describe. */
-    if (options->sets_max_heap || compose_memory_limit(compose, service) != 0 ||
-        initial > server_defaults_get(NULL, "heap")) {
+    const bool is_heap_known = options->sets_max_heap ||
+                               compose_memory_limit(compose, service) != 0 ||
+                               initial > server_defaults_get(NULL, "heap");
+    if (is_heap_known) {
         plan_write_setting(compose->import->world, "heap", heap, UNIT_SIZE);
     } else if (spring_chat_is_enabled(service)) {
         char value[48];
@@ -249,7 +251,7 @@ static void heap_write(const struct compose *compose, const struct compose_servi
                                  "JVM은 호스트 메모리의 4분의 1을 사용합니다."),
                               value);
     }
-    if (options->sets_initial_heap)
+    if (options->sets_initial_heap || (is_heap_known && initial >= MIB))
         plan_write_setting(compose->import->world, "initial_heap", initial, UNIT_SIZE);
 }
 
