@@ -33,13 +33,13 @@ class Checkout:
         self.host = Namespace(workspace, "net")
         self.host.ip("link set lo up")
 
-    def start(self) -> Process:
+    def start(self, command: str = "start", *arguments: str) -> Process:
         """Runs the command on a new terminal, whose closing also ends it if the test fails."""
         self.keyboard, terminal = pty.openpty()
         self.workspace.callback(os.close, self.keyboard)
         self.workspace.callback(os.close, terminal)
         return self.workspace.start(*self.host.wrapper, *self.mounts.wrapper, "setsid", "--ctty", "env", "--default-signal",
-                                    *AS_NOBODY, self.folder / "examples/chat/start", stdin=terminal)
+                                    *AS_NOBODY, self.folder / "examples/chat" / command, *arguments, stdin=terminal)
 
     def serve(self, name: str) -> Process:
         return self.workspace.start(*self.host.wrapper, *self.mounts.wrapper, *AS_NOBODY, self.folder / "examples/chat/serve", name)
@@ -55,6 +55,9 @@ class Checkout:
         os.write(self.keyboard, b"\x03")
         self.workspace.wait(lambda: not command.running(), "Ctrl-C to end the command")
         expect_equal(command.popen.returncode, 0, "the status after Ctrl-C")
+        self.expect_no_processes()
+
+    def expect_no_processes(self) -> None:
         left = subprocess.run(["pgrep", "-a", "-u", str(NOBODY), "--ns", str(self.host.pid), "--nslist", "net"], capture_output=True, text=True)
         expect_equal((left.returncode, left.stdout), (1, ""), "the processes that remain")
 
