@@ -208,7 +208,7 @@ expect app.up == 1
     def test_other_jvm_options_are_named(self) -> None:
         world = self.check(container(command="java -Xmx1g -XX:+ExitOnOutOfMemoryError -XX:+UseZGC -XX:+ZGenerational -Xms1.5g "
                                              "-javaagent:apm.jar=canary -XX:OnError=canary -Dkey=canary -jar app.jar"),
-                           "heap=1GiB initial_heap=",
+                           "heap=1GiB initial_heap=64MiB",
                            re.escape("-XX:+ExitOnOutOfMemoryError -XX:+UseZGC -XX:+ZGenerational -Xms1.5g -javaagent -XX:OnError"))
         self.assertNotIn("canary", world)
         self.check(container(command="java -Xms1g -Xmx512m -jar app.jar"), "heap=512MiB initial_heap=", "would not start")
@@ -235,6 +235,7 @@ NOT_READ = {
         "follow_failover cache_breaker pool",
     "a comment names the code that sets it":
         "ping slow_consumer tcpUserTimeout reconnectDelay",
+    "a comment names the JVM option": "ExitOnOutOfMemoryError",
     "a comment names the property that sets it":
         "keepalive_timeout keepalive_requests queue http tls delivery.timeout.ms",
     "the review suggests Resilience4j's settings, because only the code shows which calls they wrap":

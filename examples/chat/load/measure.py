@@ -10,7 +10,7 @@ from ramp import TIME_LIMIT_S, Cause, Limit, Ramp, Step, Symptom
 from server import Server
 from users import Crowd
 
-IS_KOREAN = (os.environ.get("LC_ALL") or os.environ.get("LC_MESSAGES") or os.environ.get("LANG", "")).startswith("ko")
+IS_KOREAN = (os.environ.get("LC_ALL") or os.environ.get("LC_MESSAGES") or os.environ.get("LANG") or "").startswith("ko")
 STEP_COLUMNS = (8, 10, 16, 12, 11, 7)
 
 CAUSES = {

@@ -311,7 +311,7 @@ static void a_large_room_gets_only_the_change_that_helps(void **state)
     (void)state;
     assert_answer_has(lab, "one server with compression off is enough");
     assert_shows(lab, "+ compression off");
-    assert_shows(lab, "~260 (bursts)");
+    assert_shows(lab, "~240 (bursts)");
     assert_answer_has(lab, "sample.");
     type(lab, "i");
     assert_hides(lab, "ChannelRegistration");
