@@ -211,7 +211,7 @@ expect app.up == 1
                            "heap=1GiB initial_heap=64MiB",
                            re.escape("-XX:+ExitOnOutOfMemoryError -XX:+UseZGC -XX:+ZGenerational -Xms1.5g -javaagent -XX:OnError"))
         self.assertNotIn("canary", world)
-        self.check(container(command="java -Xms1g -Xmx512m -jar app.jar"), "heap=512MiB initial_heap=", "would not start")
+        self.check(container(command="java -Xms1g -Xmx512m -jar app.jar"), "heap=512MiB initial_heap=64MiB", "would not start")
         self.check(container(command="java -XX:+UseG1GC -XX:+UseSerialGC -jar app.jar"), "gc=", "would not start")
         self.check(container(command="./start.sh"), "heap=", "start script of app was not read")
         files = stomp()
