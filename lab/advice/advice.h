@@ -79,6 +79,26 @@ int advice_get_number(const struct advice *advice, int index);
 /* Appends the folder of the blocks. Returns false if the program's data is missing. */
 bool advice_append_folder(struct text *path);
 
+/* --- The outline of checklists (outline.c) ---------------------------------------------------- */
+
+#define ADVICE_OUTLINE_LINES 24
+#define ADVICE_OUTLINE_BYTES 256
+
+/* It names each checklist and each step outside of them, and lists the steps of the last checklist,
+ * for which the earlier ones only prepare. It is empty if there is no checklist. */
+struct advice_outline {
+    const char *heading;
+    struct advice_outline_line {
+        char mark[8], text[ADVICE_OUTLINE_BYTES];
+        bool is_nested;
+    } lines[ADVICE_OUTLINE_LINES];
+    int count;
+};
+
+void advice_make_outline(struct advice_outline *outline, const struct advice *advice,
+                         enum language language);
+void advice_append_outline(struct text *to, const struct advice *advice, enum language language);
+
 /* --- Output (write.c) ------------------------------------------------------------------------- */
 
 const char *advice_get_check_name(enum advice_check check); /* As in files and in JSON. */

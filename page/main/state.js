@@ -24,7 +24,8 @@
 /**
  * @typedef {{text: string, note: string, good: boolean, tight: boolean, failure: boolean, estimated?: boolean, address: string}} TradeoffCell
  * @typedef {{name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
- *            changed: string, definition?: string, caveats: string[], fields: {label: string, text: string}[], columns: {label: string}[],
+ *            changed: string, definition?: string, cautions: string[], caveats: string[],
+ *            fields: {label: string, text: string}[], columns: {label: string}[],
  *            options: {label: string, suits: string, cells: TradeoffCell[]}[]}} Tradeoffs
  */
 

@@ -129,7 +129,7 @@ function renderTradeoffCell({text, note, good, tight, failure, estimated, addres
 }
 
 /** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
-function renderTradeoffs({question, definition, answer, warning, conditions, fields, address, columns, options, caveats}, language) {
+function renderTradeoffs({question, definition, answer, warning, conditions, fields, address, columns, options, cautions, caveats}, language) {
   const words = WORDS[language];
   const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
@@ -144,7 +144,7 @@ ${renderNote(definition)}<p>${escape(answer)}</p>
 <tbody>
 ${rows.join('')}</tbody>
 </table>
-${warning && `<p class="warning">${escape(warning)}</p>\n`}<ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
+${warning && `<p class="warning">${escape(warning)}</p>\n`}<ul class="note">${[...cautions, ...caveats].map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
 }
 
 /** @param {Lesson[]} lessons @param {Topic} topic */

@@ -173,15 +173,42 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
     }
 }
 
+static void advice_page_draw_outline(struct advice_layout *layout)
+{
+    struct advice_outline outline;
+    advice_make_outline(&outline, layout->page->advice, layout->language);
+    if (!outline.count)
+        return;
+
+    layout->row++;
+    advice_page_draw_text(layout, 0, STYLE_STRONG, outline.heading);
+    for (int i = 0; i < outline.count; i++) {
+        const struct advice_outline_line *line = &outline.lines[i];
+        const int column = line->is_nested * ADVICE_PAGE_INDENT;
+        ui_text(layout->canvas, layout->row, column, 0, STYLE_MUTED, line->mark);
+        advice_page_draw_prose(layout, column + ui_width(line->mark) + 1, STYLE_TEXT, line->text);
+    }
+}
+
 static void advice_page_draw_content(struct advice_layout *layout)
 {
     const struct advice_page *page = layout->page;
+    for (int i = 0; i < page->warning_count; i++) {
+        char warning[ADVICE_PROSE_BYTES];
+        text_printf(&TEXT_CLEARED(warning), UI_WARN_BOLD("%s") " %s", page->warning_label,
+                    page->warnings[i].in[layout->language]);
+        advice_page_draw_text(layout, 0, STYLE_TEXT, warning);
+    }
+    layout->row += page->warning_count > 0;
+
     advice_page_draw_text(layout, 0, STYLE_TEXT, page->heading);
     advice_page_draw_text(layout, 0, STYLE_WARN, page->caution);
     if (page->summary) {
         const struct rect area = {layout->row, 2, 0, layout->canvas->columns - 2};
         layout->row += code_draw(layout->canvas, area, "sh", page->summary);
     }
+    if (page->has_outline)
+        advice_page_draw_outline(layout);
 
     for (int i = 0; i < page->advice->count; i++)
         advice_page_draw_step(layout, i);
@@ -257,7 +284,7 @@ static void advice_page_select(const struct advice_page *page, struct model *mod
     const struct advice_layout layout = advice_page_measure_screen(page, model);
     int scroll = ui_max((int)model->scroll, layout.selected_end - layout.visible_rows);
     model->scroll = (uint32_t)ui_min(scroll, layout.selected_top);
-    if (!index && !page->summary)
+    if (!index && !page->summary && layout.selected_end <= layout.visible_rows)
         model->scroll = 0;
 }
 

@@ -15,6 +15,10 @@ struct advice_page {
     /* The first two stand above the steps, and the others below. Each may be NULL. */
     const char *heading, *caution, *conditions;
     const char *summary; /* Shell lines below the heading, which are not copied. May be NULL. */
+    bool has_outline;    /* A list of the checklists and their steps precedes them. */
+    const struct words *warnings; /* They come first, each after the label. */
+    int warning_count;
+    const char *warning_label;
     const struct words *notes;
     int note_count;
     /* Returns the page's place on the screen. It may draw what surrounds that place. */

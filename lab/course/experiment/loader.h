@@ -168,6 +168,7 @@ bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader,
                                           struct tradeoffs *table);
 bool loader_read_tradeoffs_answer(struct experiment_loader *loader, struct tradeoffs *table);
 bool loader_read_tradeoffs_warning(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_caution(struct experiment_loader *loader, struct tradeoffs *table);
 /* Returns an enum capacity_cause, or fails with EXPERIMENT_NONE. */
 int loader_parse_cause(struct experiment_loader *loader, const char *name, bool allows_bursts);
 bool loader_read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table);

@@ -222,6 +222,13 @@ bool loader_read_tradeoffs_warning(struct experiment_loader *loader, struct trad
     return loader_read_text(loader, SENTENCE_MAX_WIDTH, &table->warning);
 }
 
+bool loader_read_tradeoffs_caution(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    return loader_check_list_capacity(loader, table->caution_count, TRADEOFFS_CAUTIONS,
+                                      "tradeoffs caution") &&
+           loader_read_text(loader, SENTENCE_MAX_WIDTH, &table->cautions[table->caution_count++]);
+}
+
 bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table)
 {
     return loader_check_list_capacity(loader, table->caveat_count, TRADEOFFS_CAVEATS,

@@ -14,6 +14,7 @@
 #define DEFAULT_QUESTION_NAME "main"
 #define MIN_OPTIONS           2
 #define MAX_LINK_WIDTH        150
+#define MAX_HIGHLIGHT_WIDTH   76
 #define MAX_OPTION_STEPS      240
 
 /* --- The question and the options ------------------------------------------------------------- */
@@ -207,7 +208,7 @@ static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeo
     if (!table->option_total || get_latest_option(table)->use_case.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs suits",
                                       "tradeoffs option");
-    return loader_read_text(loader, ONE_ROW_WIDTH, &get_latest_option(table)->use_case);
+    return loader_read_text(loader, TWO_ROWS_WIDTH, &get_latest_option(table)->use_case);
 }
 
 static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tradeoffs *table)
@@ -276,6 +277,44 @@ static bool read_tradeoffs_see(struct experiment_loader *loader, struct tradeoff
     const char *const texts[] = {plain[LANGUAGE_EN], plain[LANGUAGE_KO]};
     return advice_add_link(advice, texts, names, &loader->error) ||
            loader_fail_at_last_word(loader);
+}
+
+static bool advice_has_code(const struct advice *advice, const char *code)
+{
+    for (int i = 0; i < advice->count; i++)
+        if (strstr(advice->steps[i].code[LANGUAGE_EN], code))
+            return true;
+    return false;
+}
+
+/* A highlight must quote a block, so that the screen shows only settings that have been tested. */
+static bool read_tradeoffs_highlight(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    static const struct error_code not_an_excerpt = {
+        .message = {{"`{0}` is in no `block` or `settings` line of this option; quote one of those "
+                     "above it, in at most {1} columns",
+                     "`{0}` 내용이 이 선택지의 `block`이나 `settings` 줄에 없습니다. 위에 있는 "
+                     "줄의 일부를 {1}칸 이내로 인용하세요"}}};
+    const char *code;
+    if (!table->option_total)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs highlight",
+                                      "tradeoffs option");
+    struct tradeoffs_option *option = get_latest_option(table);
+    if (!loader_check_list_capacity(loader, option->highlight_count, TRADEOFFS_HIGHLIGHTS,
+                                    "tradeoffs highlight") ||
+        !loader_read_word(loader, &code))
+        return false;
+
+    bool is_excerpt = advice_has_code(&option->advice, code);
+    for (int i = 0; i < loader->experiment->control_count; i++)
+        is_excerpt |= advice_has_code(&option->change_advice[i], code);
+    if (!is_excerpt || !code[0] || strchr(code, '\n') ||
+        text_cells(code, strlen(code)) > MAX_HIGHLIGHT_WIDTH)
+        return loader_fail_with_error(loader, &not_an_excerpt, code, GROUPED(MAX_HIGHLIGHT_WIDTH));
+
+    struct tradeoffs_highlight *highlight = &option->highlights[option->highlight_count++];
+    highlight->code = loader_copy_string(loader, code, strlen(code));
+    return loader_read_text(loader, ONE_ROW_WIDTH, &highlight->meaning);
 }
 
 /* --- The columns ------------------------------------------------------------------------------ */
@@ -407,12 +446,14 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"settings", "tradeoffs settings \"LINE\"...", read_tradeoffs_settings},
         {"block", "tradeoffs block [for=SETTING] NAME [PARAMETER=VALUE...]", read_tradeoffs_block},
         {"see", "tradeoffs see \"TEXT\" BLOCK[,BLOCK...]", read_tradeoffs_see},
+        {"highlight", "tradeoffs highlight \"CODE\" \"MEANING\"", read_tradeoffs_highlight},
         {"column", "tradeoffs column NAME METRIC \"LABEL\" [CHANGE...]", read_tradeoffs_column},
         {"note", "tradeoffs note [instead|exact] if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
         {"recommend", "tradeoffs recommend [option=NAME] [if=\"CLAIM\"...] \"TEXT\"",
          loader_read_tradeoffs_recommendation},
         {"answer", "tradeoffs answer [if=\"CLAIM\"...] \"SENTENCE\"", loader_read_tradeoffs_answer},
         {"warning", "tradeoffs warning \"TEXT\"", loader_read_tradeoffs_warning},
+        {"caution", "tradeoffs caution \"TEXT\"", loader_read_tradeoffs_caution},
         {"expect", "tradeoffs expect OPTION:COLUMN OP OPTION:COLUMN|VALUE",
          loader_read_tradeoffs_claim},
         {"caveat", "tradeoffs caveat \"TEXT\"", loader_read_tradeoffs_caveat},

@@ -21,6 +21,8 @@
 #define TRADEOFFS_NOTES            16 /* The maximum per column. */
 #define TRADEOFFS_CLAIMS           48
 #define TRADEOFFS_CAVEATS          8
+#define TRADEOFFS_CAUTIONS         4
+#define TRADEOFFS_HIGHLIGHTS       3 /* The maximum per option. */
 
 struct tradeoffs_cell {
     int option, column;
@@ -29,12 +31,20 @@ struct tradeoffs_cell {
 /* A sentence can use a cell's figure, or what else the search of a capacity cell has found. */
 enum tradeoffs_fact { TRADEOFFS_FIGURE, TRADEOFFS_SERVERS, TRADEOFFS_CHANGES, TRADEOFFS_PLANNED };
 
+/* One of an option's main settings, which is an excerpt of its blocks. */
+struct tradeoffs_highlight {
+    const char *code;
+    struct words meaning;
+};
+
 struct tradeoffs_option {
     const char *name;
     struct words label, use_case;
     struct advice advice; /* Its `block` and `settings` lines. */
     /* The `block for=` lines of each control, which apply if the search changes that control. */
     struct advice change_advice[EXPERIMENT_CONTROLS];
+    struct tradeoffs_highlight highlights[TRADEOFFS_HIGHLIGHTS];
+    int highlight_count;
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
     int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
@@ -113,6 +123,8 @@ struct tradeoffs {
     struct tradeoffs_sentence answers[TRADEOFFS_SENTENCES];
     struct tradeoffs_claim claims[TRADEOFFS_CLAIMS];
     struct words caveats[TRADEOFFS_CAVEATS];
+    struct words cautions[TRADEOFFS_CAUTIONS]; /* The warnings that precede the checklist. */
+    int caution_count;
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
     /* These include the `unlisted` ones, which follow the others and appear only in JSON. */
     int option_total, column_total;

@@ -57,7 +57,8 @@ class Pages(RoundTrip):
                   f"## explain\n\n{generate_escaped_prose()}\n\n- {generate_escaped_prose()}\n")
         stop = {"button": text(), "address": f"#{text()}", "text": text()}
         cell = {"text": text(), "note": text(), "good": True, "failure": False, "address": f"#{text()}"}
-        tradeoffs = {"question": text(), "answer": text(), "conditions": text(), "columns": [{"label": text()}], "caveats": [text()],
+        tradeoffs = {"question": text(), "answer": text(), "conditions": text(), "columns": [{"label": text()}], "cautions": [text()],
+                     "caveats": [text()],
                      "warning": text(), "definition": text(), "fields": [{}], "address": f"#{text()}",
                      "options": [{"label": text(), "suits": text(), "cells": [cell]}]}
         given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "changed": text(),

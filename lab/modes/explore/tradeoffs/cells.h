@@ -97,7 +97,7 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
 /* Appends all but the link. */
 void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *report);
 
-/* Appends the `caveat` lines as a Markdown list, or nothing. */
+/* Appends the `caution` and `caveat` lines as a Markdown list, or nothing. */
 void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report);
 /* Returns the steps that apply this option to the real programs. The caller releases them. */
 struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option);
@@ -107,7 +107,7 @@ const char *tradeoffs_get_option_caution(const struct tradeoffs_report *report, 
 void tradeoffs_write_settings(FILE *file, const struct tradeoffs_report *report, int option);
 /* Appends the option's label, its use case and its steps as plain text. */
 void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option);
-/* Appends the same, and then the conditions and the caveats. */
+/* Appends the cautions, the same text, and then the conditions and the caveats. */
 void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option);
 
 #endif

@@ -49,19 +49,11 @@ struct spot tradeoffs_get_cell_spot(struct tradeoffs_cell cell)
                          EXPLORE_FIRST_CELL + cell.option * TRADEOFFS_COLUMNS + cell.column};
 }
 
-/* --- The recommended and the selected option -------------------------------------------------- */
+/* --- The recommended option ------------------------------------------------------------------- */
 
 const char *tradeoffs_get_tag(enum language language)
 {
     return tr(language, "Recommended", "권장");
-}
-
-/* The rows of a cumulative table have remarks instead of use cases. */
-static const char *get_recommended_heading(const struct tradeoffs_report *report)
-{
-    if (report->table->is_cumulative)
-        return tradeoffs_get_tag(report->language);
-    return tr(report->language, "Recommended for", "권장 대상");
 }
 
 void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end)
@@ -70,32 +62,6 @@ void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, 
     drawing->has_tag = column + ui_width(tag) <= end;
     if (drawing->has_tag)
         ui_text(drawing->canvas, row, column, 0, STYLE_GOOD, tag);
-}
-
-int tradeoffs_draw_option_note(const struct tradeoffs_drawing *drawing, int row)
-{
-    const struct tradeoffs_report *report = &drawing->report;
-    const int option = drawing->view->cursor.option;
-    struct canvas *canvas = drawing->canvas;
-    char note[EXPLORE_TEXT_BYTES] = "";
-    struct text text = TEXT(note);
-
-    if (option == report->recommended_option && !drawing->has_tag)
-        text_printf(&text, UI_GOOD("%s:"), get_recommended_heading(report));
-    else
-        text_printf(&text, UI_MUTED("%s:"),
-                    tradeoffs_get_use_case_heading(report->table, report->language));
-    text_printf(&text, " %s", report->table->options[option].use_case.in[report->language]);
-
-    bool is_estimated = false;
-    for (int i = 0; i < report->table->column_count; i++)
-        is_estimated |= report->figures[option][i].is_estimated;
-    if (is_estimated)
-        text_printf(&text, "\n" UI_MUTED("%s"), tradeoffs_get_estimate_remark(report->language));
-
-    return row + ui_paragraph(canvas,
-                              (struct rect){row, 1, canvas->rows - row, canvas->columns - 1}, 0,
-                              STYLE_TEXT, note);
 }
 
 /* --- The screen ------------------------------------------------------------------------------- */
@@ -125,8 +91,11 @@ static int draw_question_and_answer(const struct tradeoffs_drawing *drawing)
               (has_recommendation && canvas->large && !drawing->is_compact);
     int end =
         draw_tradeoffs_paragraph(canvas, top, report->error.id ? STYLE_BAD : STYLE_TEXT, answer);
-    return has_recommendation ? ui_max(end, top + (canvas->large ? LARGE_ANSWER_ROWS : ANSWER_ROWS))
-                              : end;
+    if (!has_recommendation)
+        return end;
+    if (canvas->large || drawing->is_compact)
+        return ui_max(end, top + LARGE_ANSWER_ROWS);
+    return ui_max(end, top + ANSWER_ROWS);
 }
 
 /* Returns the number of rows. */
@@ -136,7 +105,7 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     const char *conditions = report->table->conditions.in[report->language];
     struct canvas *canvas = drawing->canvas;
     bool has_fields = report->experiment->fields.count > 0;
-    int row = draw_question_and_answer(drawing) + (!drawing->is_compact || !has_fields);
+    int row = draw_question_and_answer(drawing) + !drawing->is_compact;
     if (has_fields)
         row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
     if (conditions)
@@ -247,8 +216,11 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     /* A small terminal gives up the blank row above the buttons, and then those in the text. */
     if (rows > body.rows && !canvas->large && !canvas->phone)
         body.rows++;
-    while (rows > body.rows && !drawing.is_compact) {
+    /* A phone scrolls anyway, so its box keeps the border. */
+    while (rows > body.rows + drawing.is_compact * warning_gap && !drawing.is_bare &&
+           !(drawing.is_compact && canvas->phone)) {
         canvas_release(&content);
+        drawing.is_bare = drawing.is_compact;
         drawing.is_compact = drawing.is_dense;
         drawing.is_dense = true;
         rows = draw_into_part(&drawing, canvas, body.columns);

@@ -138,7 +138,8 @@ static void draw_grid_headings(const struct tradeoffs_drawing *drawing,
                     STYLE_MUTED, heading->lines[i]);
         }
     }
-    ui_rule(drawing->canvas, end, 0, drawing->canvas->columns);
+    if (!drawing->is_compact)
+        ui_rule(drawing->canvas, end, 0, drawing->canvas->columns);
 }
 
 /* All cells of a search show the same run, so they have no cursor of their own. */
@@ -193,7 +194,7 @@ static int draw_grid_option(struct tradeoffs_drawing *drawing, const struct trad
     return row + rows;
 }
 
-/* Draws the selected option's use case, and the note of the selected figure. */
+/* Draws the selected option's box, and the note of the selected figure. */
 static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
 {
     const struct tradeoffs_report *report = &drawing->report;
@@ -201,7 +202,7 @@ static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
     const struct tradeoffs_figure *figure = &report->figures[cursor.option][cursor.column];
     struct canvas *canvas = drawing->canvas;
     char footer[EXPLORE_TEXT_BYTES] = "";
-    row = tradeoffs_draw_option_note(drawing, row);
+    row = tradeoffs_draw_option_box(drawing, row);
     if (!figure->note || report->table->columns[cursor.column].kind != TRADEOFFS_METRIC)
         return row;
 
@@ -219,7 +220,7 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
     if (!lay_out_grid(&grid, drawing, 2) && !lay_out_grid(&grid, drawing, HEADING_ROWS))
         return 0;
 
-    int row = drawing->top + grid.heading_rows + 1;
+    int row = drawing->top + grid.heading_rows + !drawing->is_compact;
     draw_grid_headings(drawing, &grid);
     for (int i = 0; i < drawing->report.table->option_count; i++)
         row = draw_grid_option(drawing, &grid, i, row + has_spaced_rows(drawing));

@@ -126,5 +126,5 @@ int tradeoffs_draw_list(struct tradeoffs_drawing *drawing)
     int row = draw_column_heading(drawing);
     for (int i = 0; i < report->table->option_count; i++)
         row = draw_list_option(drawing, i, row);
-    return tradeoffs_draw_option_note(drawing, row);
+    return tradeoffs_draw_option_box(drawing, row);
 }

@@ -45,6 +45,16 @@ static void append_exported_rows(struct text_table *rows, const void *user)
     }
 }
 
+static void append_highlights(struct text *to, const struct tradeoffs_option *option,
+                              enum language language)
+{
+    for (int i = 0; i < option->highlight_count; i++) {
+        text_add(to, "    ");
+        append_without_markup(to, option->highlights[i].code, "   ");
+        append_without_markup(to, option->highlights[i].meaning.in[language], "\n");
+    }
+}
+
 void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
@@ -69,6 +79,7 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
         text_add(to, "  ");
         append_without_markup(to, report->labels[i], ": ");
         append_without_markup(to, table->options[i].use_case.in[language], "\n");
+        append_highlights(to, &table->options[i], language);
     }
     text_table_end(&rows);
 }
@@ -100,14 +111,23 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
     text_add(to, "\n");
 }
 
-void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report)
+static void append_markdown_items(struct text *to, const struct words *items, int count,
+                                  enum language language)
 {
-    for (int i = 0; i < report->table->caveat_count; i++) {
-        text_add(to, i ? "- " : "\n- ");
-        markdown_escape(to, report->table->caveats[i].in[report->language],
-                        MARKDOWN_BLOCK | MARKDOWN_MARKS);
+    for (int i = 0; i < count; i++) {
+        text_add(to, "- ");
+        markdown_escape(to, items[i].in[language], MARKDOWN_BLOCK | MARKDOWN_MARKS);
         text_add(to, "\n");
     }
+}
+
+void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report)
+{
+    const struct tradeoffs *table = report->table;
+    if (table->caution_count + table->caveat_count > 0)
+        text_add(to, "\n");
+    append_markdown_items(to, table->cautions, table->caution_count, report->language);
+    append_markdown_items(to, table->caveats, table->caveat_count, report->language);
 }
 
 /* Without its own settings, the option's values may still have their real configuration syntax. */
@@ -180,6 +200,7 @@ void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *r
     if (caution && advice.count)
         text_printf(to, "%s\n", caution);
     text_add(to, "\n");
+    advice_append_outline(to, &advice, report->language);
     advice_append_text(to, &advice, report->language);
     advice_release(&advice);
 }
@@ -188,6 +209,10 @@ void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *repo
 {
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
+    for (int i = 0; i < table->caution_count; i++) {
+        text_printf(to, "%s ", tradeoffs_get_warning_label(language));
+        append_without_markup(to, table->cautions[i].in[language], "\n\n");
+    }
     tradeoffs_append_settings(to, report, option);
     append_without_markup(to, report->conditions, "\n");
     for (int i = 0; i < table->caveat_count; i++) {

@@ -126,6 +126,19 @@ static int find_json_option(const struct tradeoffs_report *report, int position,
     return 0;
 }
 
+static void write_highlights_json(struct json *json, const struct tradeoffs_option *option,
+                                  enum language language)
+{
+    json_open(json, "highlights", '[');
+    for (int i = 0; i < option->highlight_count; i++) {
+        json_open(json, NULL, '{');
+        json_string(json, "code", option->highlights[i].code);
+        write_prose_json(json, "meaning", option->highlights[i].meaning.in[language]);
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
 static void write_tradeoffs_option_json(struct json *json, const struct tradeoffs_report *report,
                                         int index, bool has_scripts)
 {
@@ -137,6 +150,7 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     write_prose_json(json, "label",
                      is_listed ? report->labels[index] : option->label.in[report->language]);
     write_prose_json(json, "suits", option->use_case.in[report->language]);
+    write_highlights_json(json, option, report->language);
     /* The web page gets the table with every frame, and does not use its settings. */
     if (has_scripts) {
         struct advice advice = tradeoffs_make_advice(report, index);
@@ -217,6 +231,10 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     for (int i = 0; i < report->computed_options; i++)
         write_tradeoffs_option_json(json, report, find_json_option(report, i, has_scripts),
                                     has_scripts);
+    json_close(json, ']');
+    json_open(json, "cautions", '[');
+    for (int i = 0; i < table->caution_count; i++)
+        write_prose_json(json, NULL, table->cautions[i].in[report->language]);
     json_close(json, ']');
     json_open(json, "caveats", '[');
     for (int i = 0; i < table->caveat_count; i++)

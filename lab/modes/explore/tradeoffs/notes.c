@@ -37,6 +37,9 @@ static void notes_page_show_option(struct notes_page *page, int option)
 
     if (page->advice.count)
         page->view.caution = tradeoffs_get_option_caution(&page->report, option);
+    page->view.warnings = table->cautions;
+    page->view.warning_count = table->caution_count;
+    page->view.warning_label = tradeoffs_get_warning_label(language);
     page->view.conditions = page->report.conditions;
     page->view.notes = table->caveats;
     page->view.note_count = table->caveat_count;
@@ -64,6 +67,7 @@ static void notes_page_init(struct notes_page *page, const struct model *model)
                                          .selected_step = &view->selected_step,
                                          .first_item = EXPLORE_FIRST_STEP,
                                          .heading = page->heading,
+                                         .has_outline = true,
                                          .get_area = notes_get_area}};
     tradeoffs_make_report(&page->report, explore_get_state(model), model->language);
     page->advice = tradeoffs_make_advice(&page->report, view->cursor.option);

@@ -93,6 +93,7 @@ struct tradeoffs_drawing {
     int top;         /* The table's first row. */
     bool is_dense;   /* There is no blank row within the table or above its note. */
     bool is_compact; /* The screen has no rows to spare. */
+    bool is_bare;    /* It has not even those for the border of the box. */
     bool is_tall_phone;
     bool has_tag;   /* The recommended row had room for its tag. */
     int cursor_end; /* The row after the selected option. */
@@ -104,9 +105,22 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
 
-/* Draws the selected option's use case, which also says that the option is recommended unless its
- * row has a tag. */
-int tradeoffs_draw_option_note(const struct tradeoffs_drawing *drawing, int row);
+/* The box below the table or the chart (draw_box.c). Its texts may be empty. */
+struct tradeoffs_box {
+    const char *title;
+    char opening[EXPLORE_TEXT_BYTES];
+    const struct tradeoffs_highlight *highlights;
+    int highlight_count;
+    char closing[EXPLORE_TEXT_BYTES];
+};
+int tradeoffs_measure_box(const struct tradeoffs_drawing *drawing, const struct tradeoffs_box *box);
+/* These two return the row after the box. */
+int tradeoffs_draw_box(const struct tradeoffs_drawing *drawing, const struct tradeoffs_box *box,
+                       int row, int min_rows);
+/* Draws the selected option's use case and main settings. It also says that the option is
+ * recommended, unless its row has a tag. */
+int tradeoffs_draw_option_box(const struct tradeoffs_drawing *drawing, int row);
+
 const char *tradeoffs_get_tag(enum language language); /* "Recommended" */
 /* Tags the recommended option's row, if the tag fits between these columns. */
 void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end);
