@@ -34,7 +34,7 @@ void advice_make_outline(struct advice_outline *outline, const struct advice *ad
         const struct advice_step *step = &advice->steps[i];
         if (step->checklist_number == 1)
             advice_add_outline_line(outline, 0, step->checklist.title[language]);
-        if (!step->checklist_number || i >= last)
+        if (!step->targets[0] && (!step->checklist_number || i >= last))
             advice_add_outline_line(outline, step->checklist_number, step->place[language]);
     }
 }

@@ -105,7 +105,8 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     const char *conditions = report->table->conditions.in[report->language];
     struct canvas *canvas = drawing->canvas;
     bool has_fields = report->experiment->fields.count > 0;
-    int row = draw_question_and_answer(drawing) + !drawing->is_compact;
+    int row = draw_question_and_answer(drawing) +
+              (!drawing->is_compact || (canvas->phone && !has_fields));
     if (has_fields)
         row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
     if (conditions)

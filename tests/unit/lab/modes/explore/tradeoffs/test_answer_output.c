@@ -153,7 +153,7 @@ static void json_has_every_part_of_the_table(void **state)
         tiny.text,
         "}],columns: [{name: lost,listed: true,label: Lost in the crash,metric: orders.lost},"
         "{name: acked,listed: true,label: Acked,metric: orders.acked}],"
-        "options: [{name: none,listed: true,label: No disk,suits: Caches,cells: ["
+        "options: [{name: none,listed: true,label: No disk,suits: Caches,highlights: [],cells: ["
         "{column: lost,text: 20,metric: orders.lost,value: 20,best: false,good: false,"
         "tight: false,failure: true,down: false,reached: false,note: every order,"
         "changes: x@2s,compare: disk},{column: acked,");
@@ -161,7 +161,7 @@ static void json_has_every_part_of_the_table(void **state)
     assert_text_has(tiny.text, "value: 0,best: true,good: true,tight: false,failure: false,");
     assert_text_has(
         tiny.text,
-        "note: ,changes: disk=aof x@3s,compare: disk}]}],caveats: [One host.,No replica.]}");
+        "note: ,changes: disk=aof x@3s,compare: disk}]}],cautions: [],caveats: [One host.,No replica.]}");
 }
 
 static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
@@ -188,7 +188,7 @@ static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
                     "{name: gone,listed: false,label: Gone,metric: orders.lost},"
                     "{name: new,listed: true,label: New,metric: orders.lost},{name: newer,");
     assert_text_has(tiny.text,
-                    "{name: old,listed: false,label: Old,suits: Nobody,settings: appendonly yes");
+                    "{name: old,listed: false,label: Old,suits: Nobody,highlights: [],settings: appendonly yes");
     assert_text_has(tiny.text, "cells: [{column: lost,");
     assert_text_has(tiny.text, "print orders.lost");
 }

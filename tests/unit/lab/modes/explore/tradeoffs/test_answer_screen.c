@@ -103,7 +103,7 @@ static void a_long_label_moves_the_figure_and_the_note_down(void **state)
     answer_open(ANSWER_BARE, .columns = 44, .rows = 30);
     answer_fill();
     assert_int_equal(tiny_find_style("Which disk?"), STYLE_STRONG);
-    const int top = tiny_find_row("No disk");
+    const int top = tiny_find_row("● No disk");
     /* The list has 38 columns, of which the figure and its gap take 6. */
     get_table()->options[0].label.in[0] = make_word(32);
     assert_int_equal(tiny_find_row("× 20"), top);
@@ -162,21 +162,23 @@ static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
     (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     answer_fill();
-    assert_string_equal(outline_body(22), "WU...U1.OLt.NRA.S.W..E");
-    assert_string_equal(outline_body(21), "WU...U1.OLt.NRA.S.W.E");
-    assert_string_equal(outline_body(20), "WU...U1.OLt.NRA.S.WE");
-    assert_string_equal(outline_body(19), "WU...U1.OLt.NRAS.WE");
-    assert_string_equal(outline_body(18), "WU..U1OLt.NRAS.W.E");
-    assert_string_equal(outline_body(17), "WU..U1OLt.NRAS.WE");
-    assert_string_equal(outline_body(16), "WU..U1OLt.NRASWE");
-    assert_string_equal(outline_body(15), "WU..U1OLt.NR.WE");
+    assert_string_equal(outline_body(24), "WU...U1.OLt.NRA.AS..W..E");
+    assert_string_equal(outline_body(23), "WU...U1.OLt.NRA.AS..W.E");
+    assert_string_equal(outline_body(22), "WU...U1.OLt.NRA.AS..WE");
+    assert_string_equal(outline_body(21), "WU...U1.OLt.NRAAS..WE");
+    assert_string_equal(outline_body(18), "WU.U1OLtNRAAS..W.E");
+    assert_string_equal(outline_body(17), "WU.U1OLtNRAAS..WE");
+    assert_string_equal(outline_body(16), "WU.U1OLtNRAAS.WE");
+    /* The box gives up its border last. */
+    assert_string_equal(outline_body(15), "WU.U1OLtNRAS.WE");
+    assert_string_equal(outline_body(13), "WU.U1OLtNR.WE");
     tiny_send_keys("Down");
-    assert_string_equal(outline_body(15), "..U1OLt.NRAS.WE");
+    assert_string_equal(outline_body(13), ".U1OLtNRAS.WE");
     get_table()->conditions.in[0] = NULL;
-    assert_string_equal(outline_body(17), "WU..U1.Lt.NRAS.WE");
+    assert_string_equal(outline_body(17), "WU.U1.LtNRAAS..WE");
     answer_open(ANSWER_BARE);
-    assert_string_equal(outline_body(13), "WI.OLt.NRA.SE");
-    assert_string_equal(outline_body(12), "WI.OLt.NRASE");
+    assert_string_equal(outline_body(15), "WI.OLt.NRA.NS.E");
+    assert_string_equal(outline_body(14), "WI.OLt.NRANS.E");
 }
 
 static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
@@ -184,11 +186,9 @@ static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
     (void)state;
     answer_open(ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
-    assert_string_equal(outline_body(23), "W.U..O.Lt..N.R.A.S.W.E.");
-    assert_string_equal(outline_body(19), "W.U..O.Lt.NRAS.W.E.");
-    assert_string_equal(outline_body(17), "WU..OLt.NRAS.W.E.");
-    tiny_send_keys("Down");
-    assert_string_equal(outline_body(15), "..OLt.NRAS.W.E.");
+    assert_string_equal(outline_body(25), "W.U..O.Lt..N.R.A.AS..W.E.");
+    assert_string_equal(outline_body(21), "W.U..O.Lt.NRAAS..W.E.");
+    assert_string_equal(outline_body(17), "WU.OLtNRAAS..W.E.");
 }
 
 static void departures_appear_only_in_the_notes(void **state)

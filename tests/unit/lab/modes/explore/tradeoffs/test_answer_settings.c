@@ -24,6 +24,8 @@ static const char threads_question[] =
     "tradeoffs option many \"Fifty threads\" threads=many\n"
     "tradeoffs suits \"A slow API\"\n"
     "tradeoffs block compose-aof\n"
+    "tradeoffs highlight \"appendonly yes\" \"Log every write.\"\n"
+    "tradeoffs caution \"Disks fail too.\"\n"
     "tradeoffs see \"Restore it later.\" compose-restore\n"
     "tradeoffs column failed users.failed \"Failed\" red=\"users.failed > 0\" "
     "tight=\"users.latency_max > 150ms\"\n"
@@ -100,11 +102,51 @@ static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
     close_lab(lab);
 }
 
+static void the_box_shows_the_main_settings_of_the_selected_row(void **state)
+{
+    struct lab *lab = open_answer(80, 24, "500");
+    (void)state;
+    assert_shows(lab, "appendonly yes   Log every write.");
+    assert_hides(lab, "Disks fail too.");
+    type(lab, "k");
+    assert_shows(lab, "╭─ Ten threads");
+    assert_hides(lab, "appendonly yes");
+    close_lab(lab);
+}
+
+static void the_notes_open_on_the_other_warnings_and_an_outline(void **state)
+{
+    struct lab *lab = open_answer(80, 24, "500");
+    (void)state;
+    type(lab, "i");
+    assert_shows(lab, "Watch out: Disks fail too.");
+    assert_shows(lab, "- Back up Redis in Compose");
+    assert_shows(lab, "3. Make the running Redis write its AOF");
+    assert_hides(lab, "Count the keys");
+
+    /* A command is copied only while its conditions are in view. */
+    type(lab, "y");
+    assert_shows(lab, "Expect: process_id:1");
+    close_lab(lab);
+}
+
+static void a_highlight_must_quote_a_block_of_its_own_option(void **state)
+{
+    char source[sizeof threads_question + 100] = "";
+    char problem[1024] = "";
+    (void)state;
+    text_printf(&TEXT(source), "%stradeoffs highlight \"threads.max=10\" \"Ten.\"\n",
+                threads_question);
+    assert_null(experiment_parse("threads.lab", source, 0, LANGUAGE_EN, &TEXT(problem)));
+    assert_non_null(strstr(problem, "`threads.max=10` is in no `block`"));
+}
+
 static void a_link_opens_its_steps_and_returns(void **state)
 {
     struct lab *lab = open_answer(120, 40, "500");
     (void)state;
     type(lab, "i");
+    press(lab, KEY_CODE_PAGE_DOWN);
     page_click_on(lab, "Restore it later.");
     type(lab, "y");
     assert_string_equal(host.copied, "docker compose ps -a -q redis\n");
@@ -122,6 +164,9 @@ static void a_phone_copies_and_returns_by_touch(void **state)
     (void)state;
     type(lab, "i");
     page_assert_nothing_cut(lab);
+    assert_shows(lab, "In short");
+    for (int i = 0; i < 2; i++)
+        press(lab, KEY_CODE_PAGE_DOWN);
     page_click_on(lab, "Read how Redis");
     assert_non_null(strstr(host.copied, "INFO server replication\n"));
     page_click_on(lab, "Back to the table");
@@ -160,6 +205,9 @@ int main(void)
         cmocka_unit_test(inline_settings_are_called_unchecked_and_copied_only_on_request),
         cmocka_unit_test(the_recommended_row_is_selected_until_the_learner_moves),
         cmocka_unit_test(each_step_scrolls_into_view_and_is_copied_alone),
+        cmocka_unit_test(the_box_shows_the_main_settings_of_the_selected_row),
+        cmocka_unit_test(the_notes_open_on_the_other_warnings_and_an_outline),
+        cmocka_unit_test(a_highlight_must_quote_a_block_of_its_own_option),
         cmocka_unit_test(a_link_opens_its_steps_and_returns),
         cmocka_unit_test(a_phone_copies_and_returns_by_touch),
         cmocka_unit_test(a_block_has_both_languages_and_refuses_paths_and_unknown_parameters),
