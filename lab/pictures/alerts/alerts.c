@@ -67,15 +67,22 @@ static struct ui_node target_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
+/* Alertmanager reports a resolved alert only at its next group_interval, so a page stays on the
+ * phone after its rule is inactive again. It therefore reads as a past event, and not as a state.
+ */
 static const char *notification_text(struct frame_context *frame, const struct news *event,
                                      bool with_time)
 {
-    const char *text = event->what == TRACE_PAGED ? UI_BAD_BOLD("FIRING") : UI_STRONG("RESOLVED");
-    int seconds = (int)((event->time_ns + SECOND_NS / 2) / SECOND_NS);
-    return !with_time ? text
-           : frame->model->language == LANGUAGE_KO
-               ? frame_context_print(frame, "%d초에 %s", seconds, text)
-               : frame_context_print(frame, "%s at %d s", text, seconds);
+    const char *text = UI_STRONG("RESOLVED");
+    if (event->what == TRACE_PAGED)
+        text = chain_tr(frame, UI_BAD_BOLD("paged"), UI_BAD_BOLD("온콜 알림"));
+    if (!with_time)
+        return text;
+
+    const int seconds = (int)((event->time_ns + SECOND_NS / 2) / SECOND_NS);
+    if (frame->model->language == LANGUAGE_KO)
+        return frame_context_print(frame, "%d초에 %s", seconds, text);
+    return frame_context_print(frame, "%s at %d s", text, seconds);
 }
 
 static struct ui_node phone_node(struct frame_context *frame, unsigned side,

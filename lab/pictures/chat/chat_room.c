@@ -128,7 +128,7 @@ static void insert_broker(struct frame_context *frame, unsigned side, const stru
     total = kafka ? 0 : total;
     if (total) /* The phones show only the latest message, which may have come after the outage. */
         nodes[1].box.lines[1] =
-            frame_context_amount(frame, STYLE_BAD, total, "%s lost", "%s건 유실");
+            frame_context_amount(frame, STYLE_BAD, total, "%s missed", "%s건 누락");
     if (total && !missed && !frame_context_is_dead(frame, side, broker))
         nodes[leftward ? 2 : 0].box.legend = SAY("sent after recovery", "복구 후에 보낸 메시지");
     nodes[1].wire = nodes[2].wire = (struct ui_wire){sending ? WIRE_FLOWING : WIRE_IDLE, leftward,

@@ -110,6 +110,21 @@ static void a_pending_alert_counts_towards_its_page(void **unused)
     assert_int_equal(read_metric("down.silent_time"), page_ns);
 }
 
+static void a_page_is_a_past_event_once_its_rule_is_inactive(void **unused)
+{
+    (void)unused;
+    open_run("resolved", monitored,
+             "alert never \"shop.requests < 0\"\nat 10.5s restart shop after 45s");
+    run_until(80000);
+    draw_picture_at_all_sizes();
+    assert_text_count(2, "inactive");
+    expect_number("paged at %s s",
+                  (read_metric("down.first_page") + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS);
+    assert_text_count(0, "RESOLVED");
+    assert_text_count(0, "FIRING");
+    assert_text_count(0, "firing");
+}
+
 /* Counts the round trips of a loop. The dots of the wires and the legend have other colors. */
 static int count_amber_dots(void)
 {
@@ -158,6 +173,7 @@ int main(void)
         cmocka_unit_test(the_history_shows_a_reset_timer_and_the_page),
         cmocka_unit_test(several_alerts_are_listed_with_the_firing_one_first),
         cmocka_unit_test(a_pending_alert_counts_towards_its_page),
+        cmocka_unit_test(a_page_is_a_past_event_once_its_rule_is_inactive),
         cmocka_unit_test(each_query_of_a_request_is_a_dot),
         cmocka_unit_test(a_route_that_writes_keeps_its_listing)};
     return cmocka_run_group_tests(tests, NULL, close_run);

@@ -76,6 +76,7 @@ static void a_crashed_server_is_not_blamed_on_redis(void **state)
     skip_to_result(lab);
     assert_true(metric(lab, "users.missed") > 0);
     assert_omits(lab, "lost");
+    assert_omits(lab, "missed");
     assert_draws(lab, "│×╌");
     assert_draws(lab, "6 of 6 received it");
     close_lab(lab);

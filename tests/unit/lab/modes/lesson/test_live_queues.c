@@ -144,7 +144,7 @@ static void four_delays_add_up(void **state)
     assert_counts(lab, " ", 30, " s");
     assert_counts(lab, " ", 14, " s");
     to_its_end(lab);
-    assert_shows(lab, "FIRING");
+    assert_shows(lab, "paged");
     assert_counts(lab, " ", 17, " s");
     assert_counts(lab, " ", 8, " s");
     assert_int_equal(flow_of(&lab->model)->counted[0].number, 17 + 8 + 30 + 30);
