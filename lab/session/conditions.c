@@ -52,7 +52,7 @@ static bool parse_right_operand(struct session *session, uint32_t variant,
     }
     if (unit_is_words(left->unit))
         return parse_text_operand(session, command, word, condition, error);
-    if (language_number(operand, left->unit, &condition->number, error))
+    if (language_metric_number(operand, left->unit, left->flags, &condition->number, error))
         return true;
     error->word = (uint16_t)word;
     return false;

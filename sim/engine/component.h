@@ -69,7 +69,9 @@ enum metric_flag {
     METRIC_ROWS = 1 << 10,      /* It counts committed rows, which add up during a run. */
     METRIC_PROGRESS = 1 << 11,  /* Any value but 0 shows that the process has done its work. */
     METRIC_OUTAGE = 1 << 12,    /* It shows whether requests are being served. */
-    METRIC_UNSCRAPED = 1 << 13  /* Only the lab can measure it, so a monitor cannot scrape it. */
+    METRIC_UNSCRAPED = 1 << 13, /* Only the lab can measure it, so a monitor cannot scrape it. */
+    METRIC_ABOVE_100 = 1 << 14, /* It is a percentage that can exceed 100%. */
+    METRIC_SINCE_MARK = 1 << 15 /* It is a mean since the last mark, even without a suffix. */
 };
 
 #define METRIC_NEEDS_MAX 3

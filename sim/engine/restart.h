@@ -76,7 +76,7 @@ enum restart_parameter {
         "CPU usage of the process and its children in the last full second, where 100% is one "    \
         "core",                                                                                    \
         "직전 1초간 프로세스와 자식 프로세스의 CPU 사용률. 100%가 코어 하나입니다",                \
-     .sense = SENSE_NEUTRAL},                                                                      \
+     .sense = SENSE_NEUTRAL, .flags = METRIC_ABOVE_100},                                           \
     PROBE_METRIC_ROWS
 /* clang-format on */
 

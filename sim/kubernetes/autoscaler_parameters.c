@@ -131,6 +131,7 @@ const struct metric autoscaler_metrics[] = {
      "전체 인스턴스의 호스트 사용 시간 합계(비용 산정 기준)", .sense = SENSE_NEUTRAL},
     {"utilization", UNIT_PERCENT, METRIC_GAUGE, 0, read_utilization,
      "Mean CPU utilization of the measured instances at the last evaluation",
-     "마지막 평가 시점의 인스턴스 평균 CPU 사용률", .sense = SENSE_NEUTRAL},
+     "마지막 평가 시점의 인스턴스 평균 CPU 사용률", .sense = SENSE_NEUTRAL,
+     .flags = METRIC_ABOVE_100},
     RESTART_METRIC_ROWS};
 const unsigned autoscaler_metric_count = sizeof autoscaler_metrics / sizeof *autoscaler_metrics;

@@ -282,7 +282,8 @@ static bool read_tradeoffs_see(struct experiment_loader *loader, struct tradeoff
 static bool advice_has_code(const struct advice *advice, const char *code)
 {
     for (int i = 0; i < advice->count; i++)
-        if (strstr(advice->steps[i].code[LANGUAGE_EN], code))
+        if (strstr(advice->steps[i].code[LANGUAGE_EN], code) ||
+            strstr(advice->steps[i].place[LANGUAGE_EN], code))
             return true;
     return false;
 }
@@ -391,6 +392,7 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
         return false;
     column.measure.probe = loader_add_measured_metric(loader, metric);
     column.is_higher_better = metric_name_of(metric).sense == SENSE_BENEFIT;
+    column.metric_flags = metric_name_of(metric).flags;
     if (column.measure.probe == EXPERIMENT_NONE ||
         !loader_read_label(loader, &column.measure.label))
         return false;

@@ -66,9 +66,11 @@ static char *make_plan_world(const struct experiment *experiment,
 bool experiment_needs_warm_mark(const struct experiment *experiment,
                                 const struct experiment_plan *plan)
 {
-    for (int i = 0; plan_get_warm_up_ns(experiment, plan) && i < experiment->probe_count; i++)
-        if (metric_name_of(experiment->probes[i].metric).form != METRIC_NOW)
+    for (int i = 0; plan_get_warm_up_ns(experiment, plan) && i < experiment->probe_count; i++) {
+        const struct metric_name metric = metric_name_of(experiment->probes[i].metric);
+        if (metric.form != METRIC_NOW || (metric.flags & METRIC_SINCE_MARK))
             return true;
+    }
     return false;
 }
 

@@ -313,7 +313,8 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
     if (is_known && unit_is_words((enum unit)value.unit))
         return error_set(error, ERROR_NO_ORDER, 0, columns[claim->left.column].name);
     if (is_known && claim->kind == TRADEOFFS_WITH_NUMBER &&
-        !language_number(claim->number, (enum unit)value.unit, &other.number, error))
+        !language_metric_number(claim->number, (enum unit)value.unit,
+                                columns[claim->left.column].metric_flags, &other.number, error))
         return false;
     return (is_known && condition_compare(value.number, other.number, &condition)) ||
            error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, found_text);

@@ -61,6 +61,7 @@ struct tradeoffs_column {
     int good_condition;  /* The condition under which a cell is marked as good, or EXPERIMENT_NONE.
                           */
     int tight_condition; /* Likewise, for a cell that passes without enough headroom. */
+    unsigned metric_flags; /* enum metric_flag */
     bool is_higher_better;
     bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
     bool is_appended; /* JSON lists it last, so that released columns keep their positions. */

@@ -52,7 +52,8 @@ static bool plain_number(const char *words)
 }
 
 /* A number as the metric counts it.  Sizes of the store are plain bytes in its own tool, too. */
-bool language_number(const char *words, enum unit unit, int64_t *number, struct error *error)
+bool language_metric_number(const char *words, enum unit unit, unsigned metric_flags,
+                            int64_t *number, struct error *error)
 {
     bool negative = words[0] == '-';
     uint64_t read;
@@ -64,7 +65,7 @@ bool language_number(const char *words, enum unit unit, int64_t *number, struct 
     bool rate = unit == UNIT_PER_SECOND && strchr(words, '/');
     if (!value_parse(words, rate ? UNIT_RATE : unit, NULL, &read, error))
         return false;
-    if (unit == UNIT_PERCENT && read > 100 * PERCENT_ONE)
+    if (unit == UNIT_PERCENT && read > 100 * PERCENT_ONE && !(metric_flags & METRIC_ABOVE_100))
         return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0%", "100%");
     if (rate && read % RATE_ONE != 0)
         return error_set(error, ERROR_BAD_VALUE, 0, words, "whole number a second", "1000/s");
@@ -74,6 +75,11 @@ bool language_number(const char *words, enum unit unit, int64_t *number, struct 
         return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0", "9223372036854775807");
     *number = negative ? -(int64_t)read : (int64_t)read;
     return true;
+}
+
+bool language_number(const char *words, enum unit unit, int64_t *number, struct error *error)
+{
+    return language_metric_number(words, unit, 0, number, error);
 }
 
 /* A name before a dot or a colon: only a metric is written so. */

@@ -76,6 +76,9 @@ struct condition {
 bool language_operator(const struct command *command, unsigned word, uint16_t *operator,
                        struct error * error);
 bool language_number(const char *words, enum unit unit, int64_t *number, struct error *error);
+/* The same, but with METRIC_ABOVE_100 among the flags, a percentage may exceed 100%. */
+bool language_metric_number(const char *words, enum unit unit, unsigned metric_flags,
+                            int64_t *number, struct error *error);
 bool language_is_metric(const struct command *command, unsigned word); /* else it is a value */
 bool unit_is_words(enum unit unit);
 enum unit unit_family(enum unit unit); /* units that count the same thing have one */

@@ -14,7 +14,9 @@ static void take_declared_meaning(struct metric_name *to)
             continue;
         const struct metric *row = &catalog[kind]->metrics[index];
         to->sense = !found || to->sense == row->sense ? row->sense : SENSE_NEUTRAL;
-        to->flags = found ? to->flags & row->flags : row->flags;
+        /* A name does not tell its kind, so the wider range of any kind applies. */
+        const unsigned range = (to->flags | row->flags) & METRIC_ABOVE_100;
+        to->flags = (found ? to->flags & row->flags : row->flags) | range;
         found = true;
     }
 }

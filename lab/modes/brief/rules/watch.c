@@ -75,7 +75,9 @@ bool watch_resolve(struct watch *watch, struct world *world, const char *metrics
 
     watch->condition.operator= comparison;
     if (watch->count)
-        return language_number(threshold, watch->unit, &watch->condition.number, error);
+        return language_metric_number(threshold, watch->unit,
+                                      world_metric_row(world, watch->terms[0])->flags,
+                                      &watch->condition.number, error);
 
     /* Without a term the unit is unknown, and only a plain count can be compared with 0. */
     watch->unit = UNIT_COUNT;

@@ -46,7 +46,8 @@ int64_t fix_goal_amount(const struct fix_column *column, const struct measuremen
     if (counts_variants(column))
         return fix_counts_false_alarms(column) ? 0 : listed_variants(column);
     bool known = column->condition && !unit_is_words(unit) &&
-                 language_number(column->goal.limit, unit, &limit, &(struct error){0});
+                 language_metric_number(column->goal.limit, unit, column->metric.flags, &limit,
+                                        &(struct error){0});
     return known ? limit : 0;
 }
 
