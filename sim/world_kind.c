@@ -110,11 +110,35 @@ void pricing_set(pricing_function *function)
     pricing = function;
 }
 
+static bool read_pricing_figure(struct world *world, enum pricing_figure figure,
+                                struct value *value)
+{
+    uint64_t amount;
+    return pricing != NULL && pricing(world, figure, &amount) && metric_result(value, amount);
+}
+
 static bool read_cost(struct world *world, uint32_t id, struct value *value)
 {
-    uint64_t cents;
     (void)id;
-    return pricing != NULL && pricing(world, &cents) && metric_result(value, cents);
+    return read_pricing_figure(world, PRICING_HOST_CENTS, value);
+}
+
+static bool read_traffic_per_month(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return read_pricing_figure(world, PRICING_TRAFFIC_BYTES, value);
+}
+
+static bool read_traffic_cost(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return read_pricing_figure(world, PRICING_TRAFFIC_CENTS, value);
+}
+
+static bool read_total_cost(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return read_pricing_figure(world, PRICING_TOTAL_CENTS, value);
 }
 
 static const struct metric metrics[] = {
@@ -168,6 +192,18 @@ static const struct metric metrics[] = {
      "실패했거나, 클라이언트가 멈춰 보내지 못했거나, 1초와 최단 응답 시간의 2배를 넘겨 대기 중인 "
      "요청과 메시지 전달 수",
      .sense = SENSE_HARM, .flags = METRIC_OUTAGE},
+    {"traffic_per_month", UNIT_SIZE, METRIC_GAUGE, 0, read_traffic_per_month,
+     "Bytes that the hosts with only clients would receive in 30 days, at the mean rate since the "
+     "last mark",
+     "마지막 mark 이후의 평균 속도가 이어질 때 클라이언트 전용 호스트가 30일간 수신할 바이트 수",
+     .sense = SENSE_NEUTRAL, .flags = METRIC_UNSCRAPED | METRIC_SINCE_MARK},
+    {"traffic_cost", UNIT_DOLLARS, METRIC_GAUGE, 0, read_traffic_cost,
+     "Monthly cost of traffic_per_month in US dollars, without any free allowance",
+     "traffic_per_month의 월 비용(미국 달러). 무료 제공량은 빼지 않습니다", .sense = SENSE_NEUTRAL,
+     .flags = METRIC_UNSCRAPED | METRIC_SINCE_MARK},
+    {"total_cost", UNIT_DOLLARS, METRIC_GAUGE, 0, read_total_cost,
+     "The sum of cost and traffic_cost", "cost와 traffic_cost의 합", .sense = SENSE_NEUTRAL,
+     .flags = METRIC_UNSCRAPED | METRIC_SINCE_MARK},
 };
 
 static void world_event(struct world *world, uint32_t id, const struct event *event)

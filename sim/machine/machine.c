@@ -23,6 +23,7 @@ static void machine_init(struct world *world, uint32_t id)
 
     component_at(world, id)->up = 1;
     machine->flusher_phase_ns = stream_next(&stream);
+    machine->mark.time_ns = world->now_ns;
     meter_start(&machine->cpu.meter, world->now_ns);
     meter_start(&machine->disk.meter, world->now_ns);
     commit_start(world, id);
@@ -202,6 +203,12 @@ static bool read_disk_busy(struct world *world, uint32_t id, struct value *value
                          meter_last_second(&machine_at(world, id)->disk.meter, world->now_ns));
 }
 
+static bool read_written_per_hour(struct world *world, uint32_t id, struct value *value)
+{
+    uint64_t bytes;
+    return machine_written_per_hour(world, id, &bytes) && metric_result(value, bytes);
+}
+
 /* A host that boots instantly does not have this metric. */
 static bool read_boot_left(struct world *world, uint32_t id, struct value *value)
 {
@@ -345,6 +352,10 @@ static const struct metric metrics[] = {
     {"boot_left", UNIT_DURATION, METRIC_GAUGE, 0, read_boot_left,
      "Time until the current boot ends", "진행 중인 부팅이 끝날 때까지 남은 시간",
      .sense = SENSE_NEUTRAL},
+    {"disk_written_per_hour", UNIT_SIZE, METRIC_GAUGE, 0, read_written_per_hour,
+     "Bytes written to disk in an hour, at the mean rate since the last mark",
+     "마지막 mark 이후의 평균 속도로 계산한 시간당 디스크 쓰기량", .sense = SENSE_NEUTRAL,
+     .flags = METRIC_UNSCRAPED | METRIC_SINCE_MARK},
 };
 
 /* --- parameters ----------------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
  */
 #include <stddef.h>
 
+#include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
 #include "sim/redis/versions.h"
 #include "sim/ledger/ledger.h"
@@ -101,6 +102,13 @@ static bool read_risk_kill(struct world *world, uint32_t id, struct value *value
 static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, store_at_risk(world, id, STAGE_POWER));
+}
+
+/* While the store is down, its loss no longer grows, so an age would mislead. */
+static bool read_risk_age(struct world *world, uint32_t id, struct value *value)
+{
+    return store_is_up(world, id) && store_at(world, id)->loading == LOADING_NO &&
+           metric_result(value, store_at_risk_age_ns(world, id));
 }
 
 static bool read_risk(struct world *world, uint32_t id, struct value *value)
@@ -413,6 +421,10 @@ const struct metric store_metrics[] = {
           "How many fewer keys the store had after its last startup than before it went down",
           "마지막 시작 직후의 키 수가 다운되기 전보다 줄어든 개수", .sense = SENSE_NEUTRAL),
     LEDGER_LOST_METRIC_ROW,
+    READ("at_risk_power_age", UNIT_DURATION, GAUGE, read_risk_age,
+         "Age of the oldest acknowledged write that would be lost if the power failed now",
+         "지금 정전이 나면 유실될 쓰기 중 가장 오래된 쓰기의 경과 시간", .sense = SENSE_BACKLOG,
+         .flags = METRIC_UNSCRAPED),
 };
 const unsigned store_metric_count = sizeof store_metrics / sizeof *store_metrics;
 

@@ -13,6 +13,7 @@ static const struct {
     {"at_risk", {{"writes at risk", "유실 위험 쓰기"}}},
     {"at_risk_disk", {{"at risk if disk is lost", "디스크 손실 시 유실 위험"}}},
     {"at_risk_power", {{"at risk in a power cut", "정전 시 유실 위험"}}},
+    {"at_risk_power_age", {{"seconds of writes at risk", "유실 위험 구간"}}},
     {"availability", {{"success rate overall", "누적 성공률"}}},
     {"backends_up", {{"healthy backends", "정상 백엔드"}}},
     {"bus_down", {{"subscription down", "구독 끊김"}}},

@@ -72,11 +72,59 @@ static bool cost_in_cents(const struct world *world, uint64_t *cents)
     return prices->count != 0 && cost.too_large_count == 0;
 }
 
+/* Clouds bill only the traffic that leaves them, which is what the clients' hosts receive. */
+static bool cost_count_traffic(const struct world *world, uint64_t *bytes)
+{
+    *bytes = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
+        uint64_t received;
+        if (!cost_of_machine(prices_get(), world, id).is_client_host)
+            continue;
+        if (!machine_received_per_month(world, id, &received))
+            return false;
+        *bytes += received;
+    }
+    return true;
+}
+
+/* A run measures too little traffic for cents to mean anything, so this rounds to dollars. */
+static bool cost_of_traffic_in_cents(const struct world *world, uint64_t *cents)
+{
+    const struct prices *prices = prices_get();
+    uint64_t bytes;
+    if (prices->count == 0 || !prices->has_traffic_price || !cost_count_traffic(world, &bytes))
+        return false;
+
+    const uint64_t gigabytes = bytes / 1000000000, millicents_per_dollar = 100000;
+    uint64_t millicents;
+    if (__builtin_mul_overflow(gigabytes, prices->traffic_cents_per_tb, &millicents))
+        return false;
+    *cents = (millicents / (millicents_per_dollar / 2) + 1) / 2 * 100;
+    return true;
+}
+
+static bool cost_compute_figure(const struct world *world, enum pricing_figure figure,
+                                uint64_t *amount)
+{
+    if (figure == PRICING_HOST_CENTS)
+        return cost_in_cents(world, amount);
+    if (figure == PRICING_TRAFFIC_BYTES)
+        return cost_count_traffic(world, amount);
+    if (figure == PRICING_TRAFFIC_CENTS)
+        return cost_of_traffic_in_cents(world, amount);
+
+    uint64_t host_cents, traffic_cents;
+    if (!cost_in_cents(world, &host_cents) || !cost_of_traffic_in_cents(world, &traffic_cents))
+        return false;
+    *amount = host_cents + traffic_cents;
+    return true;
+}
+
 /* The native program, the web build and the tests have different entry points, and all need
  * world.cost. */
 __attribute__((constructor)) static void cost_register_pricing(void)
 {
-    pricing_set(cost_in_cents);
+    pricing_set(cost_compute_figure);
 }
 
 struct machine_cost cost_of_snapshot_machine(const struct prices *prices,

@@ -3,6 +3,7 @@
  *
  *     # Source: Amazon Lightsail, list of 2026-09-17
  *     price cores=2 ram=1GiB 7 USD 10,000 KRW
+ *     traffic 90 USD per TB
  *
  * The first table found is used, in this order: the file $OUTAGE_PRICES; prices.lab in
  * $OUTAGE_BRIEFS, ./briefs or $XDG_DATA_HOME/outage/briefs; and the built-in table.
@@ -27,6 +28,8 @@ struct price {
 struct prices {
     uint32_t count; /* 0 if the table cannot be used, in which case `error_message` says why. */
     struct price rows[PRICES_MOST]; /* Sorted from the cheapest. */
+    bool has_traffic_price;
+    uint64_t traffic_cents_per_tb;
     char path[CONTENT_PATH_BYTES];
     bool is_user_table;          /* It is the user's table, not the built-in one. */
     char source[LANGUAGES][512]; /* The source with its date, or "" if the file names none. */

@@ -21,6 +21,7 @@ enum price_error {
     REPEATED_FIELD,
     MISSING_FIELD,
     INVALID_AMOUNT,
+    INVALID_TRAFFIC,
     TOO_MANY,
     EMPTY
 };
@@ -35,6 +36,9 @@ static const char *const error_templates[][LANGUAGES] = {
                        "{0} 값이 없습니다. 이렇게 작성하세요: " EXAMPLE},
     [INVALID_AMOUNT] = {"`{0}` is not an amount; write 7 USD, 3.50 USD or 10,000 KRW",
                         "`{0}`: 금액이 아닙니다. 7 USD, 3.50 USD, 10,000 KRW처럼 작성하세요"},
+    [INVALID_TRAFFIC] =
+        {"this traffic price is not valid; write traffic 90 USD per TB",
+         "트래픽 요금이 올바르지 않습니다. 이렇게 작성하세요: traffic 90 USD per TB"},
     [TOO_MANY] = {"a table can have at most 256 prices; remove some",
                   "요금 항목은 최대 256개까지 정의할 수 있습니다. 일부를 삭제하세요"},
     [EMPTY] = {"the price table is empty; write " EXAMPLE,
@@ -151,6 +155,20 @@ static bool row_read(struct prices *prices, const struct command *line)
     return true;
 }
 
+static bool traffic_price_read(struct prices *prices, const struct command *line)
+{
+    static const char *const suffix[] = {"USD", "per", "TB", ""};
+    if (prices->has_traffic_price)
+        return record_price_error(prices, line, 0, REPEATED_FIELD, "traffic");
+    for (unsigned i = 0; i < sizeof suffix / sizeof *suffix; i++)
+        if (strcmp(command_word(line, 2 + i), suffix[i]) != 0)
+            return record_price_error(prices, line, 0, INVALID_TRAFFIC, "");
+
+    prices->has_traffic_price = true;
+    return money_parse_dollars(command_word(line, 1), &prices->traffic_cents_per_tb) ||
+           record_price_error(prices, line, 1, INVALID_AMOUNT, command_word(line, 1));
+}
+
 /* --- Reading the file ------------------------------------------------------------------------- */
 
 static void source_read(struct prices *prices, const char *line)
@@ -181,6 +199,8 @@ static bool line_read(struct prices *prices, const char *at, size_t bytes, uint3
     source_read(prices, line);
     if (!language_split(&command, line, number, &error))
         return record_price_parse_error(prices, &command, &error);
+    if (strcmp(command_word(&command, 0), "traffic") == 0)
+        return traffic_price_read(prices, &command);
     return command.count == 0 || row_read(prices, &command);
 }
 

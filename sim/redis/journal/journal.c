@@ -188,6 +188,8 @@ uint32_t journal_append(struct world *world, uint32_t member, struct journal_ent
         else if (entry->op == OP_RANGE && entry->key > journal->range_keys)
             journal->range_keys = entry->key;
     }
+    if (world->now_ns >= journal->next_tick_ns)
+        journal_add_tick(world, journal, position);
     entry->writer = (uint16_t)member;
     entry->number = log->own.count - 1;
     *to = *entry;

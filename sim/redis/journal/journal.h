@@ -221,6 +221,9 @@ uint64_t journal_key_behind(const struct world *world, uint32_t store, uint64_t 
 uint64_t journal_key_outside(const struct world *world, uint32_t store,
                              const struct journal_interval *rows, uint32_t count, uint32_t tip,
                              uint32_t counted);
+/* Returns the age of the oldest acknowledged write that the server holds after this position, in
+ * steps of 10 ms, or 0 if there is none. */
+uint64_t journal_age_above_ns(const struct world *world, uint32_t redis_id, uint64_t position);
 
 /* Receives an acknowledged write that the server holds, and the position on which it depends. */
 struct journal_visitor {

@@ -87,6 +87,14 @@ void log_add_batch(struct world *world, struct log *log, uint32_t position, uint
 #define MARK_DUPLICATE   8u /* Applied again while it was present. */
 #define MARK_CAUSE_SHIFT 4u
 
+/* The journal records the time only of the first entry in each tick. */
+#define JOURNAL_TICK_NS (10 * MS_NS)
+
+struct journal_tick {
+    uint32_t position;
+    uint32_t number; /* The time in JOURNAL_TICK_NS, which wraps around after 497 days. */
+};
+
 /* The ordered history of all servers. */
 struct journal {
     uint32_t end;                /* The position of the last entry. */
@@ -103,7 +111,11 @@ struct journal {
     struct vector pictures;
     struct vector picture_rows; /* struct journal_interval */
     uint32_t range_keys;        /* See journal_range_keys. */
+    struct vector ticks;        /* struct journal_tick */
+    uint64_t next_tick_ns;
 };
+
+void journal_add_tick(struct world *world, struct journal *journal, uint32_t position);
 
 static inline struct journal *journal_of(const struct world *world)
 {

@@ -185,6 +185,15 @@ uint64_t store_at_risk(struct world *world, uint32_t id, enum journal_stage stag
     return fault_takes(world, id, stage == STAGE_POWER, copies);
 }
 
+uint64_t store_at_risk_age_ns(const struct world *world, uint32_t id)
+{
+    const uint64_t copies = copies_hold(world, id, true);
+    const uint64_t position = store_find_restorable_position(world, id, true, NULL);
+    if (position > copies && journal_holds(world, id, position))
+        return journal_age_above_ns(world, id, position);
+    return journal_age_above_ns(world, id, copies);
+}
+
 uint64_t store_at_risk_cut(struct world *world, uint32_t id)
 {
     return fault_takes(world, id, true, copies_hold(world, id, false));

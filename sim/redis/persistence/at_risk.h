@@ -22,6 +22,9 @@ struct pieces {
 uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
                                         struct pieces *pieces);
 
+/* Returns the age of the oldest acknowledged write that a power cut would lose, or 0. */
+uint64_t store_at_risk_age_ns(const struct world *world, uint32_t id);
+
 struct store_loss;
 enum ledger_cause store_get_fault_cause(const struct world *world, uint32_t id,
                                         const struct store_loss *fault);
