@@ -173,6 +173,15 @@
 - concept: other_product
   cues: MySQL|PostgreSQL|Kafka|Kubernetes|RabbitMQ|카프카|쿠버네티스
 
+# An AMBIGUOUS word has the lab's meaning in a question that matches the cues, and is otherwise replaced.
+- ambiguous: 알림
+  otherwise: 노티
+  cues: >-
+    모니터링|monitor|Prometheus|Grafana|프로메테우스|그라파나|Alertmanager|alert|알람|경보|온콜|당직|담당자|새벽|밤에|오탐|
+    임계|지표|메트릭|대시보드|에러율|오류율|CPU|p99|디스크|슬랙|Slack|울리|해소|피로|걸어|걸면|걸까|거는|걸지|건다|조건|
+    규칙|장애 알림|에러 알림|오류 알림|큐 알림|급증|튀|스파이크,
+    $dies|느리+안 오|안 와|안 왔|없|뒤에|지나
+
 # UNTAUGHT subjects are neighbors that no lesson explains. A question that names one is at best related.
 # Leave out words that often only set the scene, such as Docker.
 
@@ -180,8 +189,8 @@
 - untaught: >-
     auth|authenticate|authorization|authorize|secure|security|encrypt|password|ACL|CORS|CSRF|XSS|injection|attack|GitHub|공격|DDoS|WAF|
     vulnerability|secret|license|unit test|integration test|mock|Testcontainers|Helm|Terraform|operator|StatefulSet|
-    ingress|probe|Git|Jenkins|Gradle|Swagger|pricing|보안|권한|비밀번호|취약점|인젝션|디도스|라이선스|단위 테스트|
-    통합 테스트|테스트 코드|헬름|테라폼|프로브|요금
+    ingress|Git|Jenkins|Gradle|Swagger|pricing|보안|권한|비밀번호|취약점|인젝션|디도스|라이선스|단위 테스트|
+    통합 테스트|테스트 코드|헬름|테라폼|요금
 
 # Redis
 - untaught: >-
@@ -189,27 +198,27 @@
     single-threaded|serializer|serialization|serialize|fragmentation|eviction policy|maxmemory-policy|LRU|LFU|naming|
     big key|file format|gossip|penetration|write-behind|write-back|Caffeine|Ehcache|second-level|자료 구조|자료형|
     데이터 타입|비트맵|블룸|지오해시|쿼드트리|싱글 스레드|단일 스레드|직렬화|단편화|네이밍|파일 포맷|파일 구조|가십|
-    관통|2차 캐시|1차 캐시, $cluster+migrate data|데이터 이관, $redis+TLS|SSL|pipeline|SCAN|EXEC|파이프라,
+    관통|2차 캐시|1차 캐시, $cluster+migrate data|데이터 이관, $redis+TLS|SSL|SCAN|EXEC,
     Lettuce+Jedis+$versus, Redis Streams|레디스 스트림, $redis|$db+upgrade|업그레이드+version|버전
 
 # Databases
 - untaught: >-
-    composite|covering|clustered index|cardinality|normalization|normalize|denormalize|foreign key|stored procedure|
+    composite|covering|clustered index|cardinality|normalization|normalize|denormalize|stored procedure|
     full-text|collation|charset|soft delete|undo log|buffer pool|MyISAM|LSM|Merkle|GTID|Galera|group replication|
     logical replication|Patroni|ProxySQL|Flyway|Liquibase|dirty checking|persistence context|bulk|batch insert|
-    shard key|multi-tenant|snapshot isolation|MVCC|Spring Batch|MyBatis|pagination|cursor|시계열|복합|커버링|클러스터드|
-    클러스터형|클러스터링 인덱스|카디널리티|정규화|외래 키|프로시저|전문 검색|언두|버퍼 풀|머클|더티 체킹|변경 감지|
-    영속성 컨텍스트|영속성 전이|벌크|샤드 키|샤딩 키|파티셔닝|스프링 배치|페이징|페이지네이션|커서 기반, RDB+table|SQL|
+    multi-tenant|snapshot isolation|MVCC|Spring Batch|MyBatis|시계열|복합|커버링|클러스터드|
+    클러스터형|클러스터링 인덱스|카디널리티|정규화|프로시저|전문 검색|언두|버퍼 풀|머클|더티 체킹|변경 감지|
+    영속성 컨텍스트|영속성 전이|벌크|파티셔닝|스프링 배치, RDB+table|SQL|
     join|테이블|조인|관계형|계층, binlog+format|포맷, $replica+route|DataSource|라우팅, MySQL|PostgreSQL+mysqldump|
     XtraBackup|point-in-time
 
 # Messaging
 - untaught: >-
     Kafka Streams|Kafka Connect|KTable|ksqlDB|KRaft|schema registry|Avro|compaction|retention|exchange type|
-    topic exchange|routing key|quorum queue|priority|dead letter|DLQ|Flink|Spark|Debezium|FCM|APNs|read receipt|unread|
+    topic exchange|routing key|priority|dead letter|DLQ|Flink|Spark|Debezium|device token|단말 토큰|디바이스 토큰|read receipt|unread|
     typing indicator|schema evolution|카프카 스트림|카프카 커넥트|스키마 레지스트리|스키마 진화|컴팩션|익스체인지|
-    라우팅 키|우선순위|데드 레터|읽음|안 읽은|결합도, offset|오프셋+reset|리셋|초기화, Kafka|카프카+rebalance|leader|
-    ISR|acks all|controller|replication factor|semantics|many partitions|리밸런|리더|파티션 수|파티션 개수
+    라우팅 키|우선순위|데드 레터|읽음|안 읽은, Kafka|카프카+leader|
+    controller|replication factor|semantics|many partitions|리더|파티션 수|파티션 개수
 
 # The web and networks
 - untaught: >-
@@ -219,15 +228,31 @@
     브라우저 캐|상태 코드|버저닝|프레임 구조|혼잡|흐름 제어|타임존|멀티 리전|추천 알고리즘|추천 시스템|단축 URL|
     URL 단축, TCP+UDP, upload|업로드+file|large|resume|S3|URL|size|chunk|video|파일|용량|영상, file|document|파일|
     문서+conflict|충돌, HTTP/2+server push|compression|서버 푸시|압축, $socket|$chat+send file|file transfer|share file|
-    binary|search|message size|파일 전송|바이너리|검색|메시지 크기, $socket+handshake|핸드셰이크|핸드쉐이크
+    binary|search|message size|파일 전송|바이너리|검색|메시지 크기
 
 # The JVM, Spring and operations
 - untaught: >-
     debounce|디바운|garbled|decimal|discount|할인|weighted|forward proxy|pattern subscription|already in use|payloads|
     client IP|X-Forwarded-For|k6|JMeter|Gatling|nGrinder|get pinned|thread pinning|통계 정보|
-    G1|ZGC|garbage collector|heap dump|thread dump|memory leak|JIT|coroutine|ThreadLocal|CompletableFuture|
+    G1|ZGC|heap dump|thread dump|memory leak|JIT|coroutine|ThreadLocal|CompletableFuture|
     ReentrantLock|ConcurrentHashMap|flatMap|Mono|AOP|bean|histogram|ELK|Loki|힙 덤프|스레드 덤프|메모리 누수|코루틴|
     히스토그램|로그 수집
+
+# The features of a product, and the other subjects of system design books
+- untaught: >-
+    emoji|attachment|thumbnail|profanity|spam|template|opt out|translation|invite|ranking|leaderboard|analytics|
+    graph database|base62|redirect|robots.txt|DRM|DAG|codec|watermark|MapReduce|ledger|SSTable|hinted handoff|
+    key-value store|back-of-the-envelope|DAU|MAU|A/B test|이모지|이모티콘|첨부|썸네일|욕설|스팸|템플릿|수신 거부|수신 동의|
+    번역|초대|공지|랭킹|리더보드|검색어|그래프 데이터베이스|그래프 DB|리다이렉|리디렉|코덱|워터마크|맵리듀스|원장|위탁|
+    키-값 저장소|개략적|아카이빙|개인 정보|마스킹, $chat|$message+image|photo|video|이미지|사진|동영상|미디어,
+    $chat+edit message|delete message|메시지 수정|메시지 삭제
+
+# Computer science and program design
+- untaught: >-
+    context switch|page fault|virtual memory|semaphore|time complexity|HashMap|BFS|DFS|B-tree|dependency injection|
+    interceptor|hexagonal|DDD|monorepo|CI/CD|symmetric key|public key|컨텍스트 스위|문맥 교환|페이지 폴트|가상 메모리|
+    세마포어|시간 복잡도|B 트리|의존성 주입|인터셉터|헥사고날|애그리거트|객체 지향|디자인 패턴|대칭키|공개키|연관관계 주인,
+    process|프로세스+$thread+$versus, cookie|쿠키+session|세션+$versus, container|컨테이너+VM|가상 머신, TCP+window|윈도
 
 # TERMS list equivalent names, and the pages of `outage help` that rank first for them. A term that no lesson
 # teaches has a note in `en` and `ko`. Never point at an incident, because that would reveal its cause.

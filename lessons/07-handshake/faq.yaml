@@ -84,12 +84,12 @@
     question: "Why does a TCP connection stay open after its peer loses power?"
     conclusion: "A host without power sends no FIN, so its connections stay half-open, and by default TCP keepalive probes only after two idle hours."
     fix: "Give every client a read timeout, so that it does not keep waiting for a dead host."
-    words: "half-open connection, still ESTABLISHED, no FIN from a dead host, zombie socket, cable unplugged"
+    words: "half-open connection, still ESTABLISHED, no FIN from a dead host, zombie socket, cable unplugged, detect a dead connection"
   ko:
     question: "상대 호스트의 전원이 꺼졌는데 TCP 커넥션은 왜 남아 있나요?"
     conclusion: "전원이 꺼진 호스트는 FIN을 보내지 못해 커넥션이 half-open으로 남고, TCP keepalive도 기본 설정에서는 유휴 2시간 뒤에야 확인합니다."
     fix: "죽은 호스트를 계속 기다리지 않도록 모든 클라이언트에 읽기 타임아웃을 설정하세요."
-    words: "half-open 연결, 계속 ESTABLISHED, FIN 없이 끊김, 좀비 소켓, 랜선을 뽑으면"
+    words: "half-open 연결, 계속 ESTABLISHED, FIN 없이 끊김, 좀비 소켓, 랜선을 뽑으면, 끊긴 연결 감지, 비정상 종료 감지"
 
 - id: db-connect-cost
   run: none

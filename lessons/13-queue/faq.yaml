@@ -19,12 +19,12 @@
     question: "What happens if a consumer crashes before it acks a message?"
     conclusion: "If a consumer acks after its work, the broker redelivers its unacked messages after a crash, so work can run twice (at-least-once delivery), whereas RabbitMQ's `autoAck` loses them."
     fix: "Ack after the work (`acknowledge-mode: auto` in Spring), and make the consumer idempotent by recording each processed ID."
-    words: "worker dies, before acknowledging, redelivery, processed twice, duplicate email, at least once, idempotent consumer, duplicate messages, RabbitMQ delivers the same job twice"
+    words: "worker dies, before acknowledging, redelivery, processed twice, duplicate email, at least once, idempotent consumer, duplicate messages, RabbitMQ delivers the same job twice, notification sent twice, duplicate notifications, lose a notification"
   ko:
     question: "컨슈머가 ACK 전에 죽으면 메시지는 어떻게 되나요?"
     conclusion: "작업 후에 ACK하는 컨슈머가 죽으면 ACK가 없는 메시지가 재전달되어 작업이 두 번 실행될 수 있고(at-least-once), RabbitMQ의 `autoAck`에서는 유실됩니다."
     fix: "작업을 마친 뒤에 ACK하고(Spring의 `acknowledge-mode: auto`), 처리한 ID를 기록해 컨슈머를 멱등하게 만드세요."
-    words: "워커 장애, 처리 도중 죽으면, 재전달, 중복 처리, 메일 두 번 발송, 최소 한 번, 멱등 컨슈머, 중복 소비, 같은 메시지를 두 번 처리"
+    words: "워커 장애, 처리 도중 죽으면, 재전달, 중복 처리, 메일 두 번 발송, 최소 한 번, 멱등 컨슈머, 중복 소비, 같은 메시지를 두 번 처리, 푸시 알림 중복 발송, 푸시 알림이 두 번, 푸시 알림 유실"
 
 - id: ack-mode
   act: crash

@@ -36,12 +36,12 @@
     question: "What does a circuit breaker do, and when do I need one?"
     conclusion: "A circuit breaker stops calling a failing server so that its queue can drain, but every call fails while the breaker is open."
     fix: "Put `@CircuitBreaker` on calls to a server that you cannot change, set `waitDurationInOpenState: 5s`, and do not retry rejected calls."
-    words: "circuit breaker, Resilience4j, open state, stop calling a failing service, fail fast, waitDurationInOpenState, downstream overloaded, CallNotPermittedException, circuit is open, stop calling a failing dependency, slow service drags down others, what is a circuit breaker, cascading failure"
+    words: "circuit breaker, Resilience4j, open state, stop calling a failing service, fail fast, waitDurationInOpenState, downstream overloaded, CallNotPermittedException, circuit is open, stop calling a failing dependency, slow service drags down others, what is a circuit breaker, cascading failure, notification provider is down, third-party outage, cascading failure"
   ko:
     question: "서킷 브레이커는 무엇을 하고 언제 필요한가요?"
     conclusion: "서킷 브레이커는 실패하는 서버로 가는 호출을 멈춰 대기열이 비워지게 하지만, 열려 있는 동안에는 모든 호출이 실패합니다."
     fix: "직접 고칠 수 없는 서버의 호출에 `@CircuitBreaker`와 `waitDurationInOpenState: 5s`를 적용하고, 차단된 호출은 재시도하지 마세요."
-    words: "서킷 브레이커, 회로 차단기, Resilience4j, 서킷 오픈, 호출 차단, 빠른 실패, 상대 서버 과부하, 장애 난 서비스 호출, 장애 전파, 서킷 브레이커란"
+    words: "서킷 브레이커, 회로 차단기, Resilience4j, 서킷 오픈, 호출 차단, 빠른 실패, 상대 서버 과부하, 장애 난 서비스 호출, 장애 전파, 서킷 브레이커란, 푸시 알림 업체 장애, 외부 서비스 장애, 장애 전파"
 
 - id: load-shedding
   act: spike

@@ -5,12 +5,12 @@
     question: "What is the Keep-Alive header, and must we send it?"
     conclusion: "The Keep-Alive header announces how long a server keeps an idle connection open for reuse, and clients need not send it because HTTP/1.1 reuses connections by default."
     fix: "Share one HTTP client, and set its idle limit with `maxIdleTime`."
-    words: "Connection: keep-alive, persistent connection, HTTP keep-alive, timeout=60, on by default, HTTP/1.0, set explicitly, header meaning, what is keep-alive, HTTP 1.0 vs 1.1"
+    words: "Connection: keep-alive, persistent connection, HTTP keep-alive, timeout=60, on by default, HTTP/1.0, set explicitly, header meaning, what is keep-alive, HTTP 1.0 vs 1.1, purpose of the Keep-Alive header"
   ko:
     question: "Keep-Alive 헤더는 무엇이고, 꼭 보내야 하나요?"
     conclusion: "Keep-Alive 헤더는 서버가 재사용할 유휴 커넥션을 얼마나 유지하는지 알리는 헤더이며, HTTP/1.1은 기본으로 커넥션을 재사용하므로 클라이언트가 보낼 필요는 없습니다."
     fix: "HTTP 클라이언트 하나를 공유하고, `maxIdleTime`으로 유휴 타임아웃을 설정하세요."
-    words: "Keep-Alive 헤더란, Connection: keep-alive, 지속 연결, 킵얼라이브, 기본 동작, HTTP/1.0, 헤더 명시, 헤더 의미, 킵얼라이브란, HTTP 1.0과 1.1의 차이"
+    words: "Keep-Alive 헤더란, Connection: keep-alive, 지속 연결, 킵얼라이브, 기본 동작, HTTP/1.0, 헤더 명시, 헤더 의미, 킵얼라이브란, HTTP 1.0과 1.1의 차이, Keep-Alive 헤더의 역할"
 
 - id: reuse
   tour: story

@@ -5,12 +5,12 @@
     question: "How many WebSocket connections can one server hold?"
     conclusion: "If each user sends a message every 10 s and saving it takes 10 ms, plan for about {defaults:planned} on Spring's defaults, a third below this server's limit of {defaults:limit}."
     fix: "Load-test to find the first bottleneck, and if it is STOMP's threads, give the inbound and outbound channels their own executors with a larger `corePoolSize`, such as 32."
-    words: "4 GB server, 2 cores, concurrent users, maximum WebSockets, chat server capacity, appropriate number of connections, users per instance, sizing, how many chat servers, concurrent users on one server, one server enough for the chat, too many open files, what runs out first, server size for WebSocket users"
+    words: "4 GB server, 2 cores, concurrent users, maximum WebSockets, chat server capacity, appropriate number of connections, users per instance, sizing, how many chat servers, concurrent users on one server, one server enough for the chat, too many open files, what runs out first, server size for WebSocket users, WebSocket connections for given hardware specs, Spring WebSocket connections with this CPU and RAM"
   ko:
     question: "서버 한 대에 웹소켓 커넥션은 몇 개가 적절한가요?"
     conclusion: "각자 10초마다 메시지를 보내고 저장에 10 ms가 걸린다면, Spring 기본 설정에서는 한계인 {defaults:limit}명에서 3분의 1을 남긴 약 {defaults:planned}명이 적절합니다."
     fix: "부하 테스트로 첫 병목을 찾고, STOMP 스레드가 병목이면 인바운드와 아웃바운드 채널에 `corePoolSize`를 늘린(예: 32) 전용 스레드 풀을 지정하세요."
-    words: "4GB 서버, 2코어, 동시 접속자, 웹소켓 몇 개까지, 채팅 서버 몇 명, 적정 커넥션 수, 동접, 용량 산정, 수용 인원, 서버 하나로 접속자 몇 명, 웹소켓 최대 동시 접속, 몇 개나 들어가는지, 4기가"
+    words: "4GB 서버, 2코어, 동시 접속자, 웹소켓 몇 개까지, 채팅 서버 몇 명, 적정 커넥션 수, 동접, 용량 산정, 수용 인원, 서버 하나로 접속자 몇 명, 웹소켓 최대 동시 접속, 몇 개나 들어가는지, 4기가, 서버 사양별 웹소켓 커넥션 수, CPU와 RAM에 맞는 Spring 웹소켓 커넥션 수"
 
 - id: memory
   tour: story

@@ -61,8 +61,8 @@ void bm25_release(struct bm25_index *index)
     *index = (struct bm25_index){0};
 }
 
-/* Returns the number of documents that have the token, whose postings start at `first`. */
-static size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
+/* Returns the index of the first posting whose token is at least this one. */
+static size_t bm25_find_bound(const struct bm25_index *index, uint64_t token)
 {
     size_t low = 0, high = index->count;
     while (low < high) {
@@ -72,10 +72,20 @@ static size_t bm25_find_postings(const struct bm25_index *index, uint32_t token,
         else
             high = middle;
     }
-    while (high < index->count && index->postings[high].token == token)
-        high++;
-    *first = low;
-    return high - low;
+    return low;
+}
+
+/* Returns the number of documents that have the token, whose postings start at `first`. */
+static size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
+{
+    *first = bm25_find_bound(index, token);
+    return bm25_find_bound(index, (uint64_t)token + 1) - *first;
+}
+
+bool bm25_has_token(const struct bm25_index *index, uint32_t token)
+{
+    size_t first;
+    return bm25_find_postings(index, token, &first) > 0;
 }
 
 double bm25_get_frequency(const struct bm25_index *index, uint32_t document, uint32_t token)

@@ -24,6 +24,7 @@ void bm25_add_token(struct bm25_index *index, uint32_t document, uint32_t token,
 void bm25_finish(struct bm25_index *index);
 void bm25_release(struct bm25_index *index);
 
+bool bm25_has_token(const struct bm25_index *index, uint32_t token);
 double bm25_get_frequency(const struct bm25_index *index, uint32_t document, uint32_t token);
 /* Returns the inverse document frequency. */
 double bm25_get_idf(const struct bm25_index *index, uint32_t token);

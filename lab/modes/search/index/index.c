@@ -1,8 +1,10 @@
 /* Lists the documents, and adds their texts to the two indexes. See index.h. */
 #include "lab/modes/search/index/index.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/grow.h"
 #include "lab/course/experiment/topics.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/home_experiments.h"
@@ -17,6 +19,8 @@ struct index_writer {
     struct bm25_index *index;
     uint32_t document;
     float weight;
+    struct search_index
+        *keyword_owner; /* If it is set, each keyword becomes one of its wordings. */
 };
 
 static struct search_index *index_get_state(const struct model *model)
@@ -31,7 +35,16 @@ void search_index_release(struct model *model)
     thesaurus_release(&index->thesaurus);
     bm25_release(&index->texts);
     bm25_release(&index->subjects);
-    index->count = index->lesson_count = 0;
+    free(index->wordings);
+    free(index->meanings);
+    memset(index, 0, sizeof *index);
+}
+
+uint32_t search_index_get_subject(const struct search_document *document, uint32_t lesson)
+{
+    if (document->lessons)
+        return lesson;
+    return HOME_LESSONS + document->target.experiment;
 }
 
 /* --- The documents ---------------------------------------------------------------------------- */
@@ -121,7 +134,8 @@ static void index_list_parts(struct search_index *index, const struct model *mod
     }
 
     for (int i = 1; i <= experiment->scene_count; i++)
-        index_append(index, (struct search_document){whole.target, whole.lessons, i, false});
+        index_append(index,
+                     (struct search_document){whole.target, whole.lessons, .scene_number = i});
 }
 
 static void index_list_documents(struct search_index *index, struct model *model)
@@ -170,6 +184,38 @@ const char *search_get_candidate_question(const struct model *model,
     return questions_get_table(experiment, (int)candidate->question)->question.in[language];
 }
 
+static void index_add_wording(struct search_index *index, uint32_t document,
+                              const struct meanings *meanings)
+{
+    index->wordings = array_grow(index->wordings, index->wording_count, &index->wording_capacity,
+                                 sizeof *index->wordings);
+    index->wordings[index->wording_count++] =
+        (struct search_wording){index->meaning_count, meanings->count};
+    index->documents[document].wording_count++;
+
+    for (unsigned i = 0; i < meanings->count; i++) {
+        index->meanings = array_grow(index->meanings, index->meaning_count,
+                                     &index->meaning_capacity, sizeof *index->meanings);
+        index->meanings[index->meaning_count++] = meanings->items[i];
+    }
+}
+
+static void index_add_question(struct search_index *index, const struct model *model,
+                               uint32_t number)
+{
+    struct search_document *document = &index->documents[number];
+    document->first_wording = index->wording_count;
+
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        const char *question = search_get_candidate_question(model, &document->target, language);
+        struct cue_text text;
+        struct meanings meanings;
+        cues_read_text(&text, question, strlen(question));
+        meanings_collect(&meanings, &index->thesaurus, &text);
+        index_add_wording(index, number, &meanings);
+    }
+}
+
 static void index_add_token(void *user, struct token token)
 {
     const struct index_writer *writer = user;
@@ -192,6 +238,8 @@ static void index_add_text(void *user, const char *text, float weight, bool is_s
         meanings_collect(&meanings, writer->thesaurus, &phrase);
         for (unsigned i = 0; i < meanings.count; i++)
             bm25_add_token(writer->index, writer->document, meanings.items[i].id, weight);
+        if (writer->keyword_owner && weight == CORPUS_KEYWORD)
+            index_add_wording(writer->keyword_owner, writer->document, &meanings);
         text += length;
     }
 }
@@ -201,14 +249,15 @@ static void index_add_document(struct search_index *index, const struct model *m
 {
     const struct search_document *document = &index->documents[number];
     const struct search_candidate *target = &document->target;
-    struct index_writer own_writer = {&index->thesaurus, &index->texts, number, 0};
-    struct index_writer subject_writer = {&index->thesaurus, &index->subjects, target->lesson, 0};
+    struct index_writer own_writer = {&index->thesaurus, &index->texts, .document = number};
+    struct index_writer subject_writer = {&index->thesaurus, &index->subjects,
+                                          .document =
+                                              search_index_get_subject(document, target->lesson)};
     const struct corpus_visitor own = {index_add_text, &own_writer, language};
     const struct corpus_visitor subject = {index_add_text, &subject_writer, language};
 
-    if (!document->lessons)
-        subject_writer.document = HOME_LESSONS + target->experiment;
     if (target->entry) {
+        own_writer.keyword_owner = index;
         corpus_visit_entry(&own, target->entry);
         if (!document->lessons)
             corpus_visit_entry(&subject, target->entry);
@@ -247,9 +296,12 @@ const struct search_index *search_index_get(struct model *model)
     thesaurus_read(&index->thesaurus);
     index_list_documents(index, model);
 
-    for (uint32_t i = 0; i < index->count; i++)
+    for (uint32_t i = 0; i < index->count; i++) {
+        if (index->documents[i].is_question)
+            index_add_question(index, model, i);
         for (enum language language = 0; language < LANGUAGES; language++)
             index_add_document(index, model, i, language);
+    }
     bm25_finish(&index->texts);
     bm25_finish(&index->subjects);
     return index;

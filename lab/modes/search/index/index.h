@@ -17,6 +17,12 @@ struct search_document {
     uint64_t lessons; /* One bit for each lesson on its subject. */
     int scene_number; /* From 1, or 0 if it is no scene. */
     bool is_question; /* It is false for a title whose content has questions of its own. */
+    /* A question's wordings are itself in each language, and then the phrases of its `words`. */
+    uint32_t first_wording, wording_count;
+};
+
+struct search_wording {
+    uint32_t first, count; /* A range of the index's meanings. */
 };
 
 struct search_index {
@@ -25,10 +31,16 @@ struct search_index {
     struct bm25_index subjects; /* The lessons, and from HOME_LESSONS on the experiments. */
     struct search_document documents[BM25_DOCUMENTS];
     uint32_t count, lesson_count;
+
+    struct search_wording *wordings;
+    struct meaning *meanings;
+    uint32_t wording_count, wording_capacity, meaning_count, meaning_capacity;
 };
 
 /* The first call reads every lesson. */
 const struct search_index *search_index_get(struct model *model);
 void search_index_release(struct model *model);
+/* Returns the number in `subjects` of one of the document's lessons, or else of its experiment. */
+uint32_t search_index_get_subject(const struct search_document *document, uint32_t lesson);
 
 #endif

@@ -58,11 +58,17 @@ void thesaurus_read(struct thesaurus *thesaurus)
 
     char *rest = NULL;
     uint32_t number = 0;
+    bool lists_components = false;
     for (char *line = strtok_r(source, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-        if (*line == '-')
+        if (*line == '[')
+            lists_components = strncmp(line, "[Components]", strlen("[Components]")) == 0;
+        else if (*line == '-')
             thesaurus_add_line(thesaurus, line, THESAURUS_IGNORED);
         else if (*line != '#')
             thesaurus_add_line(thesaurus, line, ++number);
+
+        if (lists_components)
+            thesaurus->last_component = number;
     }
     free(source);
 
@@ -133,11 +139,18 @@ static unsigned thesaurus_look_up(const struct thesaurus *thesaurus, const uint1
     return longest;
 }
 
+unsigned meanings_find(const struct meanings *meanings, uint32_t id)
+{
+    unsigned index = 0;
+    while (index < meanings->count && meanings->items[index].id != id)
+        index++;
+    return index;
+}
+
 static void meanings_add(struct meanings *meanings, struct meaning meaning)
 {
-    for (unsigned i = 0; i < meanings->count; i++)
-        if (meanings->items[i].id == meaning.id)
-            return;
+    if (meanings_find(meanings, meaning.id) < meanings->count)
+        return;
     if (meaning.id != THESAURUS_IGNORED && meanings->count < MEANINGS_MAX)
         meanings->items[meanings->count++] = meaning;
 }
@@ -147,6 +160,15 @@ static bool meanings_ends_like_verb(const struct cue_word *word)
     static const char endings[] = "요까죠데면고서지게는던다니야며려해된한할될어아라냐음됨함";
     const size_t syllable = strlen("요");
     return memmem(endings, sizeof endings, word->start + word->length - syllable, syllable) != NULL;
+}
+
+/* A short or round number is an example, unlike 429 or 8192, and so is one with a unit. */
+static bool meanings_is_amount(const struct cue_word *word)
+{
+    size_t digits = 0;
+    while (digits < word->length && ascii_is_digit(word->start[digits]))
+        digits++;
+    return digits && (digits < strlen("429") || word->start[digits - 1] == '0');
 }
 
 static void meanings_add_stem(struct meanings *meanings, const struct cue_text *text, uint8_t index)
@@ -160,15 +182,16 @@ static void meanings_add_stem(struct meanings *meanings, const struct cue_text *
     if (!tokens.count || (!is_english && index > 0 && ascii_is_alnum(word->start[-1])))
         return;
 
-    /* A round number is an example, unlike 429 or 8192. */
-    if (ascii_is_digit(*word->start) && word->start[word->length - 1] == '0')
+    if (meanings_is_amount(word))
         return;
 
     /* The stem is the second token of an English word, and the first of a Korean one. It is
      * inverted, because an index has both the tokens and the meanings. */
     uint32_t stem = ~tokens.items[is_english && tokens.count > 1].hash;
-    meanings_add(meanings,
-                 (struct meaning){stem, index, !is_english && meanings_ends_like_verb(word)});
+    struct meaning meaning = {stem, index, MEANING_STEM};
+    if (!is_english && meanings_ends_like_verb(word))
+        meaning.kind = MEANING_VERB;
+    meanings_add(meanings, meaning);
 }
 
 /* Inside a word, only a part of a Korean compound or a unit, as in 4GB, has a meaning. */
@@ -195,9 +218,11 @@ void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaur
         if (i > word_start && !meanings_may_start_inside(at, i == phrase_end || i > word_start + 1))
             continue;
 
-        struct meaning meaning = {.word = text->word_indexes[i]};
+        struct meaning meaning = {.word = text->word_indexes[i], .kind = MEANING_LISTED};
         unsigned length = thesaurus_look_up(thesaurus, at, &meaning.id);
         if (length > 1 || (length && (i == word_start || i == phrase_end))) {
+            if (meaning.id <= thesaurus->last_component)
+                meaning.kind = MEANING_COMPONENT;
             meanings_add(meanings, meaning);
             phrase_end = i + length;
             if (meaning.id == THESAURUS_IGNORED && i == word_start)

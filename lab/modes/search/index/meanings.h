@@ -16,13 +16,21 @@
 struct thesaurus {
     struct thesaurus_phrase *phrases;
     uint32_t count, capacity;
+    uint32_t last_component; /* The components come first, so their meanings are 1 to this. */
+};
+
+enum meaning_kind {
+    MEANING_COMPONENT, /* The thesaurus lists it under [Components]. */
+    MEANING_LISTED,    /* The thesaurus lists it elsewhere. */
+    MEANING_STEM,      /* It has no synonyms. Its id is the complement of its token. */
+    MEANING_VERB       /* It is a stem whose word ends like a Korean verb. */
 };
 
 struct meanings {
     struct meaning {
         uint32_t id;
         uint8_t word; /* The index of the word in which it first occurs. */
-        bool is_verb; /* It has no synonyms, and ends like a Korean verb. */
+        enum meaning_kind kind;
     } items[MEANINGS_MAX];
     unsigned count;
     uint64_t ignored_words; /* One bit for each word that the thesaurus says to ignore. */
@@ -35,5 +43,7 @@ void thesaurus_release(struct thesaurus *thesaurus);
 /* Collects the distinct meanings, without stop words. */
 void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaurus,
                       const struct cue_text *text);
+/* Returns the meaning's index, or the count if it is absent. */
+unsigned meanings_find(const struct meanings *meanings, uint32_t id);
 
 #endif

@@ -384,20 +384,29 @@ static struct query *rank_query(struct model *model, const char *typed)
     query.is_question = !exact && strpbrk(typed + strspn(typed, " "), " ?");
     /* The first name of a topic is the one that the lessons use. */
     text_printf(&TEXT(expanded), "%s, %s", typed, has_synonyms ? query.phrases.at[0] : "");
-    ranking_compute(&query.ranking, model, expanded);
+    ranking_compute(&query.ranking, model, expanded,
+                    get_topic_note(query.topic, LANGUAGE_EN) != NULL);
 
     struct search_candidates *candidates = &query.ranking.candidates;
     query.names_further_question =
         (has_synonyms || names_experiment_of_answer(model, &query.ranking)) && candidates->count &&
         has_further_tour(model, candidates->items);
     candidates->is_technical |= query.topic != NULL;
-    candidates->is_clear &= !get_topic_note(query.topic, LANGUAGE_EN);
     return &query;
+}
+
+const struct ranking *search_rank(struct model *model, const char *question)
+{
+    return &rank_query(model, question)->ranking;
 }
 
 struct search_candidates search_find_candidates(struct model *model, const char *question)
 {
-    return rank_query(model, question)->ranking.candidates;
+    const struct ranking *ranking = search_rank(model, question);
+    struct search_candidates candidates = ranking->candidates;
+    if (ranking->nothing_fits)
+        candidates.count = 0;
+    return candidates;
 }
 
 /* The words of a quoted error would outweigh the question around it, so that is ranked alone

@@ -24,7 +24,10 @@ struct search_candidates {
     bool is_technical; /* It names a backend subject, taught or not, unlike a name or small talk. */
 };
 
-/* Returns the lab's questions that are closest to this one. The first call reads every lesson. */
+/* Returns the ranking behind the candidates and the results. It is valid until the next search. */
+const struct ranking *search_rank(struct model *model, const char *question);
+/* Returns the lab's questions that may answer this one, or none if nothing fits. The first call
+ * reads every lesson. */
 struct search_candidates search_find_candidates(struct model *model, const char *question);
 /* Returns the lab's own wording of the question. */
 const char *search_get_candidate_question(const struct model *model,

@@ -38,6 +38,8 @@ static const struct terms_key {
     {"untaught", offsetof(struct search_entry, untaught), IN_SHARED_FILE},
     {"term", offsetof(struct search_entry, term), IN_SHARED_FILE},
     {"pages", offsetof(struct search_entry, pages), IN_SHARED_FILE},
+    {"ambiguous", offsetof(struct search_entry, ambiguous), IN_SHARED_FILE},
+    {"otherwise", offsetof(struct search_entry, otherwise), IN_SHARED_FILE},
     {0}};
 
 static const struct error_code terms_shape_error = {

@@ -16,8 +16,9 @@ struct search_entry {
     char lesson[SEARCH_NAME_BYTES], experiment[SEARCH_NAME_BYTES], question[SEARCH_NAME_BYTES],
         drill[SEARCH_NAME_BYTES];
     const char *table, *faq, *cues, *product, *terms, *related, *symptoms;
-    const char *concept, *untaught, *term, *pages; /* Only the shared file has these. */
-    struct words words;                            /* Search words, or the note of a term. */
+    /* Only the shared file has these. */
+    const char *concept, *untaught, *term, *pages, *ambiguous, *otherwise;
+    struct words words; /* Search words, or the note of a term. */
     uint32_t line;
 };
 

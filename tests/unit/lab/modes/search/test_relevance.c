@@ -3,6 +3,7 @@
 
 #include "lab/course/path/home_faq.h"
 #include "lab/modes/search/index/cues.h"
+#include "lab/modes/search/index/ranking.h"
 #include "lab/modes/search/index/search.h"
 
 /* `ids` has the form of the first column of tests/modes/search/relevance.tsv. */
@@ -36,6 +37,7 @@ static void only_known_questions_are_missed(void **state)
 {
     struct lab *lab = *state;
     misses_assert_known(&lab->model, "relevance", grade_candidates);
+    misses_assert_known(&lab->model, "study-notes", grade_candidates);
     misses_assert_known(&lab->model, "held-out", grade_candidates);
 }
 
@@ -179,10 +181,36 @@ static int print_candidates(void)
     return 0;
 }
 
+/* Prints what tests/modes/search/fit reads. For each labelled question on standard input, a line
+ * has one field for each judged question: whether it is right, and its evidence. */
+static int print_evidence(void)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (char line[2 * FIELD_BYTES]; fgets(line, sizeof line, stdin);) {
+        char *rest = NULL;
+        const char *ids = strtok_r(line, "\t", &rest), *question = strtok_r(NULL, "\n", &rest);
+        assert_non_null(question);
+        const struct ranking *ranking = search_rank(&lab->model, question);
+
+        for (uint32_t i = 0; i < ranking->judged_count; i++) {
+            const struct judged_question *judged = &ranking->judged[i];
+            printf("%d", is_labelled(&judged->ranked.document->target, ids));
+            for (enum evidence_kind kind = 0; kind < EVIDENCE_KINDS; kind++)
+                printf(" %.4f", judged->evidence.values[kind]);
+            printf("\t");
+        }
+        printf("\n");
+    }
+    close_lab(lab);
+    return 0;
+}
+
 int main(int argc, char **argv)
 {
     if (argc == 2 && strcmp(argv[1], "--candidates") == 0)
         return print_candidates();
+    if (argc == 2 && strcmp(argv[1], "--evidence") == 0)
+        return print_evidence();
 
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_known_questions_are_missed),
