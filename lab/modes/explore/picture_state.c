@@ -1,6 +1,7 @@
 /* Fills in the state from which Explore's picture is drawn, using the selected row's snapshot. */
 #include "lab/app/numbers/figures.h"
 #include "lab/modes/explore/live/charts.h"
+#include "lab/modes/explore/story/story.h"
 #include "lab/pictures/picture.h"
 
 bool explore_counts_orders(const struct look *snapshot)
@@ -41,5 +42,7 @@ bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const stru
     frame->max_at_risk = live_chart_find_max_at_risk(explore);
     frame->selected = explore->selected;
     frame->detail = stop && !explore->selected ? stop->detail : NULL;
+    if (story_is_guessing(explore))
+        frame->detail = "guess";
     return true;
 }

@@ -243,3 +243,27 @@ enum style get_request_phase_style(enum request_phase phase)
            : phase == PHASE_TLS   ? STYLE_WARN_SOFT
                                   : STYLE_WARN;
 }
+
+struct bar_style request_phase_get_bar_style(enum request_phase phase)
+{
+    static const char *const glyphs[] = {[PHASE_TCP] = "▒",
+                                         [PHASE_TLS] = "░",
+                                         [PHASE_QUIC] = "▒",
+                                         [PHASE_REQUEST] = "█",
+                                         [PHASE_CLOSE] = "▒"};
+    const enum style style = get_request_phase_style(phase);
+    return (struct bar_style){style, STYLE_BASE, style, glyphs[phase]};
+}
+
+bool captured_request_has_handshake(const struct captured_request *request)
+{
+    return request->count > 0 && request->packets[0].phase < PHASE_REQUEST;
+}
+
+const struct captured_packet *captured_request_find_close(const struct captured_request *request)
+{
+    for (int i = 0; i < request->count; i++)
+        if (request->packets[i].phase == PHASE_CLOSE)
+            return &request->packets[i];
+    return NULL;
+}

@@ -39,6 +39,9 @@ struct captured_requests {
 
 void read_captured_requests(const struct frame_context *frame, unsigned side,
                             const struct endpoints *endpoints, struct captured_requests *requests);
+bool captured_request_has_handshake(const struct captured_request *request);
+/* Returns the first packet that closes the request's connection, or NULL. */
+const struct captured_packet *captured_request_find_close(const struct captured_request *request);
 bool is_captured_segment_lost(const struct ladder_segment *segment);
 /* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
 const char *format_packet_capture_time(struct frame_context *frame, uint64_t time_ns);
@@ -48,6 +51,7 @@ uint64_t packet_capture_round_time(uint64_t time_ns);
 void packet_capture_draw_axis(struct frame_context *frame, struct canvas *canvas, struct rect line,
                               uint64_t axis_ns);
 enum style get_request_phase_style(enum request_phase phase);
+struct bar_style request_phase_get_bar_style(enum request_phase phase);
 
 /* Draws one packet as an arrow along `line`, on whose left the client is. */
 void packet_ladder_draw_packet(struct canvas *canvas, struct rect line,

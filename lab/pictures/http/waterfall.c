@@ -11,6 +11,7 @@
 enum {
     WATERFALL_MIN_COLUMNS = 34,
     WATERFALL_DETAIL_ROWS = 4,
+    GUESSED_BAR_COLUMNS = 9,
     MAX_AXIS_RATIO = 4 /* If two runs differ by more, the shorter one would be unreadable. */
 };
 
@@ -26,19 +27,6 @@ struct waterfall {
     unsigned unlabeled;   /* One bit for each phase whose bars are too short for a label. */
 };
 
-static bool request_has_handshake(const struct captured_request *request)
-{
-    return request->count > 0 && request->packets[0].phase < PHASE_REQUEST;
-}
-
-static const struct captured_packet *find_first_close_packet(const struct captured_request *request)
-{
-    for (int i = 0; i < request->count; i++)
-        if (request->packets[i].phase == PHASE_CLOSE)
-            return &request->packets[i];
-    return NULL;
-}
-
 static uint64_t get_request_end_ns(const struct waterfall *view,
                                    const struct captured_request *request)
 {
@@ -48,7 +36,7 @@ static uint64_t get_request_end_ns(const struct waterfall *view,
     /* A request that never got a response ended with its connection, or with its timeout. */
     uint64_t timeout_ns = look_setting(view->endpoints.snapshot, view->endpoints.client, "timeout");
     uint64_t end_ns = timeout_ns ? request->packets[0].sent_ns + timeout_ns : now_ns;
-    const struct captured_packet *close = find_first_close_packet(request);
+    const struct captured_packet *close = captured_request_find_close(request);
     if (close)
         end_ns = close->from_client ? close->sent_ns : close->arrival_ns;
     return end_ns < now_ns ? end_ns : now_ns;
@@ -129,13 +117,6 @@ static int request_column_at(const struct waterfall *view, const struct captured
 
 /* --- The bars --------------------------------------------------------------------------------- */
 
-static struct bar_style get_bar_style(enum request_phase phase)
-{
-    enum style style = get_request_phase_style(phase);
-    const char *glyph = phase == PHASE_REQUEST ? "█" : phase == PHASE_TLS ? "░" : "▒";
-    return (struct bar_style){style, STYLE_BASE, style, glyph};
-}
-
 /* One round trip decides the wording, so that bars of the same length have the same label. */
 static const char *get_bar_label(const struct frame_context *frame, const struct waterfall *view,
                                  enum request_phase phase, int columns)
@@ -203,7 +184,7 @@ static void draw_request_bars(struct frame_context *frame, struct waterfall *vie
             column = ui_min(column, canvas->columns - 1);
             columns = 1;
         }
-        struct bar_style style = get_bar_style(packet->phase);
+        struct bar_style style = request_phase_get_bar_style(packet->phase);
         const char *label =
             get_bar_label(frame, view, packet->phase,
                           to_ns < end_ns ? ui_min(columns, trip_columns) : trip_columns);
@@ -256,7 +237,7 @@ static void draw_connection_outcome_note(struct frame_context *frame, const stru
                                          struct canvas *canvas, int row,
                                          const struct captured_request *request)
 {
-    const struct captured_packet *close = find_first_close_packet(request);
+    const struct captured_packet *close = captured_request_find_close(request);
     int column = request_column_at(view, request, get_request_end_ns(view, request)) + 1;
     int room = canvas->columns - column;
     uint64_t max_idle_ns =
@@ -286,6 +267,13 @@ static void draw_connection_outcome_note(struct frame_context *frame, const stru
     }
 }
 
+static const char *get_request_row_label(struct frame_context *frame, const struct waterfall *view,
+                                         int index)
+{
+    return UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", index + 1),
+                  frame_context_print(frame, "%d", index + 1));
+}
+
 /* Draws `count` requests, starting with the one that has the index `first`. */
 static void draw_request_rows(struct frame_context *frame, struct waterfall *view,
                               struct canvas *canvas, int first, int count)
@@ -294,13 +282,12 @@ static void draw_request_rows(struct frame_context *frame, struct waterfall *vie
     unsigned item = 0;
     for (int i = 0; i < first + count; i++) {
         const struct captured_request *request = &view->requests.list[i];
-        item += request_has_handshake(request);
+        item += captured_request_has_handshake(request);
         if (i < first)
             continue;
-        bool selected = request_has_handshake(request) && item == frame->selected;
+        bool selected = captured_request_has_handshake(request) && item == frame->selected;
         ui_text(canvas, i - first, 0, 0, selected ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
-                UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", i + 1),
-                       frame_context_print(frame, "%d", i + 1)));
+                get_request_row_label(frame, view, i));
         if (request->count == 0)
             continue;
         draw_request_bars(frame, view, canvas, i - first, request, item);
@@ -316,7 +303,7 @@ static void draw_phase_legend(struct frame_context *frame, const struct waterfal
 {
     const char *legend = "";
     for (enum request_phase phase = PHASE_TCP; phase <= PHASE_REQUEST; phase++) {
-        struct bar_style style = get_bar_style(phase);
+        struct bar_style style = request_phase_get_bar_style(phase);
         if (view->unlabeled & 1u << phase)
             legend = frame_context_print(frame, "%s%s" UI_STYLED("%s") " %s", legend,
                                          legend[0] ? " " : "", UI_LETTER(style.fill),
@@ -403,12 +390,32 @@ static void draw_response_headers(struct frame_context *frame, unsigned side,
            &box);
 }
 
+static bool is_guess_shown(const struct frame_context *frame)
+{
+    return frame->detail && strcmp(frame->detail, "guess") == 0;
+}
+
+/* A guess is about the next run, so this run's handshakes would suggest a wrong answer. */
+static void draw_requests_to_guess(struct frame_context *frame, const struct waterfall *view,
+                                   struct canvas *canvas)
+{
+    const struct bar_style style = request_phase_get_bar_style(PHASE_REQUEST);
+    const char *unknown = SAY("new connection?", "새 커넥션?");
+    const int bar = view->left + ui_width(unknown) + 1;
+    for (int i = 0; i < ui_min(view->expected, canvas->rows); i++) {
+        ui_text(canvas, i, 0, 0, STYLE_MUTED, get_request_row_label(frame, view, i));
+        ui_text(canvas, i, view->left, 0, STYLE_YOU, unknown);
+        shape_fill_bar(canvas, i, bar, GUESSED_BAR_COLUMNS, &style,
+                       get_bar_label(frame, view, PHASE_REQUEST, GUESSED_BAR_COLUMNS));
+    }
+}
+
 /* Returns the index of the request whose handshake is selected, or -1. */
 static int find_selected_request(const struct frame_context *frame, const struct waterfall *view)
 {
     unsigned item = 0;
     for (int i = 0; i < view->requests.count; i++)
-        if (request_has_handshake(&view->requests.list[i]) && ++item == frame->selected)
+        if (captured_request_has_handshake(&view->requests.list[i]) && ++item == frame->selected)
             return i;
     return -1;
 }
@@ -430,6 +437,11 @@ static void draw_waterfall(struct frame_context *frame, unsigned side, struct ca
     }
     if (waterfall_is_multiplexed(frame, side)) {
         picture_burst.draw(frame, side, canvas);
+        return;
+    }
+
+    if (is_guess_shown(frame)) {
+        draw_requests_to_guess(frame, &view, canvas);
         return;
     }
 
@@ -465,11 +477,12 @@ static unsigned count_handshakes(const struct frame_context *frame)
     struct endpoints endpoints;
     struct captured_requests requests;
     unsigned count = 0;
-    if (!endpoints_find(frame->looks[0], &endpoints) || waterfall_is_multiplexed(frame, 0))
+    if (is_guess_shown(frame) || !endpoints_find(frame->looks[0], &endpoints) ||
+        waterfall_is_multiplexed(frame, 0))
         return 0;
     read_captured_requests(frame, 0, &endpoints, &requests);
     for (int i = 0; i < requests.count; i++)
-        count += request_has_handshake(&requests.list[i]);
+        count += captured_request_has_handshake(&requests.list[i]);
     return count;
 }
 

@@ -227,7 +227,7 @@ static void a_link_opens_the_steps_for_a_reader_who_missed_the_meeting(void **st
     assert_hides(lab, "save as Markdown");
     while (update_work(&lab->model))
         continue;
-    assert_shows(lab, "On, 15 s idle limit: Calls between");
+    assert_shows(lab, "On, 15 s idle limit: It suits calls between");
     assert_shows(lab, "save as Markdown");
     kill_lab(lab);
     place_remove(&location);

@@ -145,6 +145,52 @@ static void the_headers_come_from_the_response_and_the_server(void **unused)
     }
 }
 
+static void a_guess_hides_the_handshakes(void **unused)
+{
+    (void)unused;
+    open_run("waterfall", keep_alive, TLS13);
+    shown.detail = "guess";
+    run_until(4000);
+    draw_picture_at_all_sizes();
+    assert_text_count(5, "new connection?");
+    assert_text_count(0, "TLS");
+    assert_int_equal(shown.frame.picture->count_items(&shown.frame), 0);
+}
+
+/* The server's timeout, and not the length of a pause, decides whether a request connects again. */
+static void a_pause_shows_whether_its_connection_survived(void **unused)
+{
+    static const struct {
+        const char *change, *header;
+        int reconnects;
+    } cases[] = {{"", "timeout=60", 1},
+                 {"set web keepalive_timeout=75s", "timeout=75", 0},
+                 {"set web keepalive_timeout=15s", "timeout=15", 2}};
+    (void)unused;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char changes[300];
+        snprintf(changes, sizeof changes,
+                 REUSE TLS13 "set visitor count=3 think=20s\nat 10s set visitor think=65s\n%s",
+                 cases[i].change);
+        open_run("idle-pauses", keep_alive, changes);
+        run_until(5200);
+        draw_picture_at_all_sizes();
+        expect_text("Pause: 5 s");
+        assert_text_count(0, "×");
+
+        run_until(90000);
+        draw_picture_at_all_sizes();
+        expect_text(cases[i].header);
+        expect_text("After 20 s");
+        expect_text("After 65 s");
+        assert_int_equal(read_metric("visitor.connects"), 1 + cases[i].reconnects);
+        assert_text_count(cases[i].reconnects, "TLS");
+        assert_text_count(cases[i].reconnects, "×");
+        assert_text_count(cases[i].reconnects, "connect again, and takes 300 ms");
+        assert_text_count(2 - cases[i].reconnects, "reuses the connection, and takes 100 ms");
+    }
+}
+
 static void the_sequence_diagram_keeps_the_whole_first_exchange(void **unused)
 {
     static const int sizes[][2] = {{114, 9}, {78, 5}, {38, 7}};
@@ -311,6 +357,8 @@ int main(void)
         cmocka_unit_test(a_selected_handshake_shows_its_packets),
         cmocka_unit_test(a_dropped_packet_is_shown_as_a_wait_or_as_harmless),
         cmocka_unit_test(the_headers_come_from_the_response_and_the_server),
+        cmocka_unit_test(a_guess_hides_the_handshakes),
+        cmocka_unit_test(a_pause_shows_whether_its_connection_survived),
         cmocka_unit_test(the_sequence_diagram_keeps_the_whole_first_exchange),
         cmocka_unit_test(an_idle_gap_shows_whether_the_connection_closed),
         cmocka_unit_test(lost_data_from_the_server_always_adds_to_the_total),
