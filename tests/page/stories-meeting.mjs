@@ -94,12 +94,15 @@ export default {
     await host.shows('Start');
     await host.page.evaluate(text => navigator.clipboard.writeText(text), [AOF_QUESTION, ...GROUP_QUESTIONS.slice(2)].join('\n'));
     await tapWords(host, 'Paste');
-    await host.shows('● How do we turn on');
+    await host.shows('→ How do we turn on');
     await assertFits(host);
     await tapWords(host, 'What is the Keep-Alive');
-    await host.shows('1 ● What is the Keep-Alive');
+    await tapWords(host, 'Change');
+    await host.shows('Which answer fits?');
+    await assertFits(host);
     await tapWords(host, 'Discuss it');
-    await host.shows('● Discuss it');
+    await tapWords(host, 'Choose');
+    await host.shows('1 that you chose');
     await tapWords(host, 'Add to the meeting');
     await host.shows(/Keep-Alive.* discuss/);
     await host.stored();
@@ -115,15 +118,15 @@ export default {
       await host.aim(find, ({x, y, width, height}) => host.page.mouse.click(x + width / 2, y + height / 2), `no button ${name}`);
       clicks++;
     };
-    const paste = async lines => {
+    const paste = async (lines, preview = 'From the chat') => {
       await host.page.evaluate(text => navigator.clipboard.writeText(text), lines.join('\n'));
       await clickButton(/^Ctrl-V /);
-      await host.shows('From the chat');
+      await host.shows(preview);
       await clickButton(/^Enter /);
-      await until(async () => !(await host.text()).includes('From the chat'), () => 'the paste is still shown');
+      await until(async () => !(await host.text()).includes(preview), () => 'the paste is still shown');
     };
     await clickButton('Study group');
-    await paste(GROUP_QUESTIONS);
+    await paste(GROUP_QUESTIONS, 'Add to the meeting');
     await clickButton(AT_AGENDA);
     for (const [index, [topic, before, after, fix]] of STORIES.entries()) {
       for (const name of before) await clickButton(name);

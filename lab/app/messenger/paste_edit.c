@@ -159,8 +159,7 @@ bool paste_edit_key(struct paste_preview *preview, const struct key *key)
     } else if (letter >= '0' && letter < '0' + entry->option_count) {
         preview->edits[preview->selected].has_option = true;
         preview->edits[preview->selected].option = letter - '0';
-        if (preview->reader->offers_readings)
-            pick_selected(preview);
+        pick_selected(preview);
     } else if (letter == 'c') {
         preview->correcting = true;
         field_set(&preview->field, preview->chat.lines[preview->selected].text);

@@ -251,7 +251,7 @@ static void assign_unnamed_lines(const struct model *model, struct paste_preview
 /* Whoever has already answered is probably just talking, so those lines offer no answers. */
 static void hide_needless_readings(struct paste_preview *preview)
 {
-    for (uint32_t i = 0; preview->reader->offers_readings && i < preview->chat.count; i++) {
+    for (uint32_t i = 0; i < preview->chat.count; i++) {
         struct chat_entry *entry = &preview->entries[i];
         if (!entry->picked && !entry->is_accepted && entry->person >= 0 &&
             has_answered(preview, (uint32_t)entry->person))
@@ -274,7 +274,7 @@ static void assign_chat_lines(const struct model *model)
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         struct chat_entry *entry = &preview->entries[i];
         *entry = (struct chat_entry){.person = NOBODY, .picked = preview->edits[i].use == CHAT_ON};
-        if (preview->reader->offers_readings && preview->edits[i].has_option)
+        if (preview->edits[i].has_option)
             entry->option = preview->edits[i].option;
         memcpy(entry->name, preview->chat.lines[i].name, sizeof entry->name);
         memcpy(entry->text, preview->chat.lines[i].text, sizeof entry->text);
@@ -286,8 +286,6 @@ static void assign_chat_lines(const struct model *model)
             assign_named_line(model, entry);
         else
             interpret_preview_line(model, entry, NOBODY);
-        if (preview->edits[i].has_option && preview->edits[i].option < entry->option_count)
-            entry->option = preview->edits[i].option;
     }
     if (!preview->reader->keeps_unassigned)
         assign_unnamed_lines(model, preview);
@@ -331,7 +329,10 @@ static void mark_skipped_lines(const struct model *model, struct chats *chats)
     for (uint32_t i = 0; i < chats->preview.chat.count; i++) {
         struct chat_line *line = &chats->preview.chat.lines[i];
         struct text reason = TEXT_CLEARED(chats->skip_reasons[i]);
-        if ((i < repeated_count && !line->has_timestamp) || was_accepted(chats, line))
+        const bool is_repeated =
+            (i < repeated_count && !line->has_timestamp) || was_accepted(chats, line);
+        /* A list of questions replaces the earlier one, so it needs its repeated lines too. */
+        if (is_repeated && !reader->prepare_questions)
             text_add(&reason, tr(model->language, "already pasted", "이미 붙여 넣은 줄"));
         else if (line->truncated)
             text_add(&reason, tr(model->language, "400 bytes or longer", "400바이트 이상"));

@@ -28,8 +28,8 @@ struct chat_entry {
     bool picked;          /* The user wants this line, even if it looks like small talk. */
     bool joined;          /* A later line holds this line's text as well. */
     bool is_continuation; /* Its text begins with that of an earlier line. */
-    /* The reader may offer options, and preselect one. Option 0 declines the others, and is last.
-     */
+    /* The reader may offer the answers that an unread line could mean, as options from 1, and
+     * `parse` receives the chosen one. The count includes option 0, which means none. */
     uint32_t option_count, option;
 };
 
@@ -79,9 +79,6 @@ struct chat_reader {
                              earlier one. */
     /* Lines without an author stay unassigned. Otherwise, they go to the participants in order. */
     bool keeps_unassigned;
-    /* The options are the answers that an unread line may mean, from 1, and `parse` receives the
-     * chosen one. They follow the line's usual row. */
-    bool offers_readings;
     bool reads_single_line;  /* No field is open that could take a line without an author. */
     bool accepts_small_talk; /* Small talk is also passed to `parse`. */
 };

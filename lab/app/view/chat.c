@@ -11,14 +11,12 @@
 #include "lab/tui/ui/controls.h"
 
 #define OVERLAY_COLUMNS  78
-#define OPTIONS_COLUMNS  96 /* With this width, an option fits in one row. */
 #define MAX_NAME_COLUMNS 14
 
 /* The widths of the table's columns. For a skipped line, the reason spans the last two columns. */
 struct table {
     int line, speaker, parsed;
-    int spacing;       /* Blank rows between two lines. */
-    bool is_collapsed; /* Only the selected line shows all of its options. */
+    int spacing; /* Blank rows between two lines. */
 };
 
 static const char *chat_text_or_default(const struct model *model, const struct words *text,
@@ -112,16 +110,10 @@ static struct extent draw_lines(const struct model *model, struct canvas *canvas
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         if (i == preview->selected && selected_rows)
             ui_selection(canvas, (struct rect){row, 0, selected_rows, canvas->columns});
-        int rows = 0;
-        if (preview->entries[i].option_count && !preview->reader->offers_readings) {
-            rows = chat_options_draw(model, canvas, row, i,
-                                     table->is_collapsed && i != preview->selected);
-        } else {
-            rows = draw_line(model, canvas, table, row, i);
-            canvas_spot(canvas, row, 0, rows, canvas->columns,
-                        spot_row((int)i - (int)preview->selected));
-            rows += chat_options_draw_readings(model, canvas, row + rows, i);
-        }
+        int rows = draw_line(model, canvas, table, row, i);
+        canvas_spot(canvas, row, 0, rows, canvas->columns,
+                    spot_row((int)i - (int)preview->selected));
+        rows += chat_options_draw_readings(model, canvas, row + rows, i);
         if (i == preview->selected)
             extent = (struct extent){.selected_row = row - top, .selected_rows = rows};
         row += rows + table->spacing;
@@ -173,29 +165,10 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
                     tr(language, UI_YOU("↑↓") " select a line", UI_YOU("↑↓") " 줄 선택")));
 }
 
-static bool preview_has_options(const struct paste_preview *preview)
-{
-    for (uint32_t i = 0; !preview->reader->offers_readings && i < preview->chat.count; i++)
-        if (preview->entries[i].option_count)
-            return true;
-    return false;
-}
-
 static void draw_chat_headings(const struct model *model, struct canvas *canvas, struct rect area,
                                const struct table *table)
 {
     const struct chat_reader *reader = paste_preview_of(model)->reader;
-    if (preview_has_options(paste_preview_of(model))) {
-        ui_text(
-            canvas, area.row, area.column + 2, 0, STYLE_TEXT,
-            UI_FIT(area.columns - 2,
-                   tr(model->language,
-                      "For each question, choose the one that the lab should answer.",
-                      "답변이 준비된 질문 중에서 가장 가까운 것을 고르세요."),
-                   tr(model->language, "Choose what the lab answers.", "답변할 질문을 고르세요.")));
-        return;
-    }
-
     const char *heading = chat_text_or_default(model, &reader->heading, "READ AS", "읽은 내용");
     ui_text(canvas, area.row, area.column + 3, 0, STYLE_MUTED,
             tr(model->language, "CHAT LINE", "채팅 내용"));
@@ -212,9 +185,6 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
     struct rect lines = {area.row + 2, area.column, area.rows - 2, area.columns};
     int total = extent.rows;
     int centered = extent.selected_row - ui_max(0, lines.rows - extent.selected_rows) / 2;
-    /* A long question must not push its options out of view. */
-    if (preview_has_options(paste_preview_of(model)))
-        centered = ui_max(centered, extent.selected_row + extent.selected_rows - lines.rows);
     int first = ui_max(0, ui_min(centered, total - lines.rows));
     struct canvas subcanvas;
     draw_chat_headings(model, canvas, area, table);
@@ -295,16 +265,11 @@ static const char *chat_legend(const struct model *model)
 void view_chat(const struct model *model, struct canvas *canvas)
 {
     const struct paste_preview *preview = paste_preview_of(model);
-    int columns = ui_min(preview_has_options(preview) ? OPTIONS_COLUMNS : OVERLAY_COLUMNS,
-                         canvas->columns - 2);
+    int columns = ui_min(OVERLAY_COLUMNS, canvas->columns - 2);
     int inside = columns - (canvas->large ? 8 : 4);
     int margin = canvas->large, chrome_rows = 10 + 2 * margin, max_rows = canvas->rows - 2;
     struct table table = measure_table(model, inside);
     struct extent extent = measure_lines(model, canvas, &table, inside);
-    if (extent.rows + chrome_rows > max_rows) {
-        table.is_collapsed = true;
-        extent = measure_lines(model, canvas, &table, inside);
-    }
     if (canvas->large && extent.rows + (int)preview->chat.count + chrome_rows <= max_rows) {
         table.spacing = 1;
         extent = measure_lines(model, canvas, &table, inside);

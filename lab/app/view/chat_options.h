@@ -5,9 +5,6 @@
 #include "lab/app/model/model.h"
 #include "lab/tui/canvas/canvas.h"
 
-/* Returns the number of rows. A collapsed line shows only its chosen option. */
-int chat_options_draw(const struct model *model, struct canvas *canvas, int top, uint32_t line,
-                      bool is_collapsed);
 /* Draws the answers that an unread line may mean side by side. Returns the number of rows. */
 int chat_options_draw_readings(const struct model *model, struct canvas *canvas, int top,
                                uint32_t line);

@@ -31,6 +31,7 @@ struct chat {
     bool too_many;    /* The input had more than CHAT_LINES lines. */
     bool splits_questions; /* The caller sets this to put each question on a separate line. */
     bool is_document;      /* The text was a page of notes, and `lines` has only its questions. */
+    bool has_only_topics;  /* The document asks nothing, so `lines` has its list items instead. */
     /* The first people whom a document lists, or who wrote a message with a timestamp. */
     char roster[CHAT_ROSTER][CHAT_NAME_BYTES];
     uint32_t roster_count;

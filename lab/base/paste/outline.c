@@ -25,13 +25,19 @@ struct outline {
     struct chat *chat;
     bool is_collecting; /* Only the last pass adds lines. */
     enum prominence threshold;
-    enum prominence best_by_member[CHAT_ROSTER];
+    /* The members. Without a roster, each section may have another author. */
+    struct outline_author {
+        char name[CHAT_NAME_BYTES];
+        enum prominence best;
+    } authors[CHAT_ROSTER];
     struct outline_pass {
         unsigned counts[PROMINENCES], statements, timestamps;
         bool has_sections, has_markup, is_in_fence, is_in_roster, follows_owner;
-        char owner[CHAT_NAME_BYTES]; /* The person whose section this is. */
-        size_t owner_level;          /* The level of that heading, or 0 for another line. */
-        struct chat_line quote;      /* The quoted lines that have been joined so far. */
+        char owner[CHAT_NAME_BYTES];   /* The person whose section this is. */
+        size_t owner_level;            /* The level of that heading, or 0 for another line. */
+        char section[CHAT_NAME_BYTES]; /* The heading, unless it is or belongs to a question. */
+        size_t question_level;         /* The level of the enclosing heading that asks, or 0. */
+        struct chat_line quote;        /* The quoted lines that have been joined so far. */
     } pass;
 };
 
@@ -91,18 +97,35 @@ static bool outline_read_roster(struct outline *outline, const char *text, bool 
 }
 
 /* With a roster, only its members count. Otherwise a name must be set off, as in a heading. */
-static bool outline_read_owner(struct outline *outline, const char *text, bool is_set_off)
+static bool outline_read_owner(struct outline *outline, const char *text, bool is_heading,
+                               bool is_set_off)
 {
     char name[CHAT_NAME_BYTES] = "";
     size_t label = phrase_list_prefix("질문자|asked by|questions from|question from", text);
     text += label + strspn(text + label, " :");
-    if (question_is_asked(text) || !question_read_name(name, text, strcspn(text, "(")))
+    /* The lab itself calls people A, B, C and D, and so do anonymous notes. */
+    if (is_heading && text[0] >= 'A' && text[0] <= 'D' && !text[1])
+        name[0] = text[0];
+    else if (question_is_asked(text) || !question_read_name(name, text, strcspn(text, "(")))
         return false;
     if (outline->chat->roster_count ? outline_find_member(outline->chat, name) < 0
                                     : !label && !(is_set_off && question_is_likely_name(name)))
         return false;
     memcpy(outline->pass.owner, name, sizeof name);
     return true;
+}
+
+/* Returns NULL if the name is empty or if there are too many authors. */
+static struct outline_author *outline_find_author(struct outline *outline, const char *name)
+{
+    for (size_t i = 0; name[0] && i < CHAT_ROSTER; i++) {
+        struct outline_author *author = &outline->authors[i];
+        if (!author->name[0])
+            text_add(&TEXT(author->name), name);
+        if (strcmp(author->name, name) == 0)
+            return author;
+    }
+    return NULL;
 }
 
 static void outline_offer(struct outline *outline, struct chat_line *line, enum prominence rank)
@@ -113,17 +136,25 @@ static void outline_offer(struct outline *outline, struct chat_line *line, enum 
         chat_line_move_name_into_text(line);
     const char *name = line->name[0] ? line->name : outline->pass.owner;
     int member = outline_find_member(chat, name);
+    if (member >= 0)
+        name = chat->roster[member];
+    struct outline_author *author = NULL;
+    if (member >= 0 || outline->pass.owner[0])
+        author = outline_find_author(outline, name);
+    else if (!chat->roster_count && outline->threshold == PROMINENCE_TITLE)
+        author = outline_find_author(outline, outline->pass.section);
+
     bool is_kept = rank >= outline->threshold;
     outline->pass.counts[rank]++;
     outline->pass.statements += rank <= PROMINENCE_ITEM;
     outline->pass.follows_owner = false;
     /* Each member writes in a style of their own, so one who quotes nothing still has questions. */
-    if (member >= 0 && rank > PROMINENCE_ITEM && rank >= outline->best_by_member[member]) {
-        outline->best_by_member[member] = rank;
+    if (author && rank > PROMINENCE_ITEM && rank >= author->best) {
+        author->best = rank;
         is_kept = true;
     }
     if (outline->is_collecting && is_kept)
-        chat_add_message(chat, member < 0 ? name : chat->roster[member], line->text);
+        chat_add_message(chat, name, line->text);
 }
 
 static void outline_end_quote(struct outline *outline)
@@ -165,6 +196,19 @@ static enum prominence outline_rank(const char *raw, const char *text, bool is_i
     return PROMINENCE_PLAIN;
 }
 
+static void outline_enter_section(struct outline_pass *pass, const char *heading, size_t level)
+{
+    if (pass->question_level && level > pass->question_level)
+        return;
+
+    pass->question_level = 0;
+    pass->section[0] = 0;
+    if (question_is_asked(heading))
+        pass->question_level = level;
+    else
+        chat_copy_bounded(pass->section, sizeof pass->section, heading, strlen(heading));
+}
+
 static void outline_read_line(struct outline *outline, const char *raw, bool is_indented)
 {
     struct outline_pass *pass = &outline->pass;
@@ -179,10 +223,12 @@ static void outline_read_line(struct outline *outline, const char *raw, bool is_
     pass->has_markup |= is_quote || is_labelled || (is_indented && line.text[0]);
     if (!line.text[0] || outline_read_roster(outline, line.text, level > 0))
         return;
+    if (level)
+        outline_enter_section(pass, line.text, level);
     if (level && (!pass->owner_level || level <= pass->owner_level))
         pass->owner[0] = 0;
     bool is_set_off = level || phrase_list_prefix("**|- **|[|@", raw);
-    if (!is_labelled && outline_read_owner(outline, line.text, is_set_off)) {
+    if (!is_labelled && outline_read_owner(outline, line.text, level > 0, is_set_off)) {
         pass->owner_level = level;
         pass->follows_owner = pass->has_markup = true;
         return;
@@ -241,8 +287,10 @@ bool outline_read(struct chat *chat, const char *bytes, size_t count)
     if (!pass->has_sections && (pass->timestamps || !pass->has_markup))
         return false;
     /* The roster is known now, even if it stands at the end. */
+    memset(outline.authors, 0, sizeof outline.authors);
     outline_run_pass(&outline, bytes, bytes + count);
     outline.threshold = outline_choose_threshold(&outline);
+    chat->has_only_topics = outline.threshold == PROMINENCE_ITEM;
     outline.is_collecting = true;
     outline_run_pass(&outline, bytes, bytes + count);
     return chat->count > 0;

@@ -21,16 +21,30 @@ size_t phrase_list_prefix(const char *list, const char *text)
     return 0;
 }
 
+/* "궁금합니다" asks, whereas "궁금했던 점" is a heading or reports an earlier question. */
+static bool question_starts_with_curiosity(const char *text)
+{
+    static const char phrases[] = "궁금합|궁금해|궁금했|궁금하|궁금함|알고 싶|질문드립|질문 드립|"
+                                  "지 모르겠|지 잘 모르겠|지 헷갈|지 의문";
+    static const char remarks[] = "궁금했던|궁금하던|궁금했는데|궁금해서|궁금하신|궁금하시|"
+                                  "궁금하면|알고 싶은 점|알고 싶은 것|알고 싶었던";
+    return phrase_list_prefix(phrases, text) && !phrase_list_prefix(remarks, text);
+}
+
 bool question_is_asked(const char *text)
 {
     static const char openings[] =
         "how do|how does|how can|how many|how much|how long|how should|how is|how to|what is|what "
         "are|what's|what does|what happens|what if|why do|why does|why is|why are|why not|when "
         "should|when do|when is|should we|should I|can we|can I|do we|does|is it|is there|I "
-        "wonder|I was wondering|I'm curious|I'd like to know|explain";
+        "wonder|I was wondering|I'm curious|I'd like to know|explain|how would|how are|why would|"
+        "why can't|what about|what should|which is better|is a|is the|are there|can a|could we|"
+        "would it|I am curious|I’m curious|I'm wondering|I am wondering|I don't understand why|"
+        "I don't understand how|I'm not sure why|I'm not sure how|I'm not sure whether";
     static const char endings[] =
         "나요|인가요|은가요|한가요|뭔가요|건가요|른가요|까요|을까|할까|될까|"
-        "일까|는가|인가|뭐예요|뭐죠|습니까|합니까|입니까";
+        "일까|는가|인가|뭐예요|뭐죠|습니까|합니까|입니까|는지|은지|을지|할지|한지|뭔지|무엇인지|"
+        "건지|뭘까|될지";
     for (const char *at = text; *at; at++) {
         /* The question mark of a URL or of an SQL parameter asks nothing. */
         if (*at == '?' && at > text && !ascii_is_alnum(at[1]) && !strchr("=(", at[-1]) &&
@@ -41,10 +55,23 @@ bool question_is_asked(const char *text)
         size_t ending = phrase_list_prefix(endings, at);
         if ((ending && at > text && strchr(".~", at[ending]) &&
              (at[-1] != ' ' || ending > strlen("인가"))) ||
-            phrase_list_prefix("？|궁금합|궁금해|궁금했|궁금하|궁금함|알고 싶", at))
+            phrase_list_prefix("？", at) || question_starts_with_curiosity(at))
             return true;
     }
     return phrase_list_prefix(openings, text) > 0;
+}
+
+bool question_is_statement(const char *text)
+{
+    enum { MAX_TOPIC_WORDS = 7 };
+    unsigned word_count = 1;
+    for (const char *at = text; *at; at++) {
+        const size_t ending = phrase_list_prefix(".|!|다|어요|아요|해요|네요|였음|했음|있음", at);
+        if (ending && !at[ending])
+            return true;
+        word_count += *at == ' ';
+    }
+    return word_count > MAX_TOPIC_WORDS;
 }
 
 /* Returns whether the text only says that somebody asked, unlike the "'s pool" of "Tomcat's pool".

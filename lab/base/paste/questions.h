@@ -10,6 +10,8 @@ size_t phrase_list_prefix(const char *list, const char *text);
 
 /* Also recognizes a question without a question mark, such as "...인지 궁금합니다". */
 bool question_is_asked(const char *text);
+/* Returns whether a text that asks nothing is a sentence, unlike a topic such as "Redis AOF". */
+bool question_is_statement(const char *text);
 /* Copies a name without what surrounds it, as in "@Mina" or "민수님의 질문". Returns false if the
  * text cannot be a name. */
 bool question_read_name(char name[CHAT_NAME_BYTES], const char *text, size_t length);

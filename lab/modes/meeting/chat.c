@@ -216,7 +216,6 @@ const struct chat_reader guesses_reader = {.list_participants = list_participant
                                            .is_continuation = adds_components,
                                            .parse = read_guess,
                                            .append_option = append_guess_choice,
-                                           .offers_readings = true,
                                            .accept = use_guesses,
                                            .heading = {{"GUESS", "예측"}},
                                            .button = {{"Use these guesses", "예측 가져오기"}}};
@@ -303,13 +302,13 @@ static void use_names(struct model *model, const struct chat_entry *message, uin
     store_plan(model);
 }
 
-void chat_use_roster(struct model *model, const struct chat *chat)
+void chat_use_roster(struct model *model, char roster[][CHAT_NAME_BYTES], uint32_t count)
 {
     struct agenda *plan = &meeting_of(model)->plan;
     memset(plan->names, 0, sizeof plan->names);
-    plan->people = chat->roster_count < PEOPLE_MAX ? chat->roster_count : PEOPLE_MAX;
+    plan->people = count < PEOPLE_MAX ? count : PEOPLE_MAX;
     for (uint32_t i = 0; i < plan->people; i++)
-        set_name(model, chat->roster[i], plan->names[i]);
+        set_name(model, roster[i], plan->names[i]);
 }
 
 const struct chat_reader names_reader = {.parse = read_name,

@@ -6,6 +6,7 @@
 #include "lab/course/path/lesson_list.h"
 #include "lab/modes/meeting/agenda.h"
 #include "lab/modes/meeting/guess_rounds.h"
+#include "lab/modes/meeting/planner_draft.h"
 
 const struct action picker_keys[] = {{.also = choice_list_keys},
                                      {"Esc", ON_LINE, {"back", "뒤로"}, .call = keys_leave_field},
@@ -25,6 +26,15 @@ static const char *picker_get_subject(const struct model *model)
 
 bool picker_draw(const struct model *model, struct canvas *canvas)
 {
+    if (model->asking == &planner_review) {
+        planner_review_draw(model, canvas);
+        return true;
+    }
+    if (model->asking == &planner_choice) {
+        planner_choice_draw(model, canvas);
+        return true;
+    }
+
     struct choice_list list;
     if (!choice_list_find(model, &list))
         return false;

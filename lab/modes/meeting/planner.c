@@ -17,7 +17,8 @@
 #include "lab/modes/meeting/storage.h"
 #include "sim/engine/hash.h"
 
-#define CACHED_MATCHES 1024
+#define CACHED_MATCHES       1024
+#define DISCUSSION_SEPARATOR " / "
 
 /* The preview of a paste reads every line again after each key, so the search results are
  * cached. */
@@ -100,6 +101,25 @@ static void add_asker(char askers[ASKERS_BYTES], const char *name)
         text_printf(&text, "%s%s", text.used ? ", " : "", name);
 }
 
+static bool planner_join_discussion(struct discussion *discussion, const char *question,
+                                    const char *asker)
+{
+    struct text text = {discussion->question, ASKED_BYTES, strlen(discussion->question), false};
+    if (text.used + strlen(DISCUSSION_SEPARATOR) + strlen(question) >= ASKED_BYTES)
+        return false;
+
+    text_printf(&text, DISCUSSION_SEPARATOR "%s", question);
+    add_asker(discussion->askers, asker);
+    return true;
+}
+
+bool planner_share_discussion(struct model *model, const char *question, const char *asker)
+{
+    struct discussions *discussions = &meeting_of(model)->plan.discussions;
+    return discussions->count &&
+           planner_join_discussion(&discussions->items[discussions->count - 1], question, asker);
+}
+
 bool planner_add_discussion(struct model *model, const char *question, const char *asker)
 {
     struct agenda *plan = &meeting_of(model)->plan;
@@ -110,9 +130,15 @@ bool planner_add_discussion(struct model *model, const char *question, const cha
             return true;
         }
     }
+
     _Static_assert(AGENDA_ROWS <= DISCUSSIONS_MAX, "every row can be a discussion");
-    if (plan->lesson_count + discussions->count >= AGENDA_ROWS)
+    if (plan->lesson_count + discussions->count >= AGENDA_ROWS) {
+        for (uint32_t i = discussions->count; i-- > 0;)
+            if (planner_join_discussion(&discussions->items[i], question, asker))
+                return true;
         return false;
+    }
+
     struct discussion *added = &discussions->items[discussions->count++];
     *added = (struct discussion){0};
     text_add(&TEXT(added->question), question);

@@ -12,6 +12,9 @@ struct search_candidates planner_find_candidates(const struct model *model, cons
 bool planner_add_answer(struct model *model, const struct search_candidate *candidate,
                         const char *question, const char *asker);
 bool planner_add_discussion(struct model *model, const char *question, const char *asker);
+/* Appends the question to the last discussion, or returns false if that has no room. Once the
+ * agenda's rows are used up, planner_add_discussion() shares one too. */
+bool planner_share_discussion(struct model *model, const char *question, const char *asker);
 void planner_clear(struct model *model);
 
 #endif

@@ -1,17 +1,14 @@
 /*
- * Turns the questions that are pasted into the planner into its agenda. A paste without questions
- * is read as the participants' names instead.
+ * Turns the questions that are pasted into the planner into a draft. A paste without questions is
+ * read as the participants' names instead.
  */
-#include <assert.h>
 #include <string.h>
 
 #include "lab/base/paste/questions.h"
-#include "lab/course/faq/faq.h"
 #include "lab/modes/meeting/agenda.h"
 #include "lab/modes/meeting/chat.h"
-#include "lab/modes/meeting/planner.h"
+#include "lab/modes/meeting/planner_draft.h"
 #include "lab/modes/meeting/records.h"
-#include "lab/modes/meeting/storage.h"
 
 /* Some entry has almost any short word, such as Redis's "OK", so small talk is ruled out first. */
 static bool mentions_known_topic(const struct model *model, const char *text)
@@ -90,17 +87,21 @@ static bool has_pasted_questions(const struct model *model)
     return question_count > 1 && question_count == chat->count;
 }
 
-/* A list may name its topics without asking, whereas a chat log also has replies. */
+/* A list may name its topics without asking. Beside a question, such a line is a heading. */
 static bool is_planned_question(const struct model *model, const struct chat_entry *message)
 {
     const struct chat *chat = &paste_preview_of(model)->chat;
-    bool has_replies = false;
-    if (message->picked || chat->is_document || question_is_asked(message->text))
+    if (message->picked || question_is_asked(message->text))
         return true;
+    if (chat->is_document)
+        return !chat->has_only_topics || !question_is_statement(message->text);
+    if (chat->count == 1)
+        return model->asking == &question_field || mentions_known_topic(model, message->text);
+
     for (uint32_t i = 0; i < chat->count; i++)
-        has_replies |= chat->lines[i].has_timestamp && chat->lines[i].is_question;
-    return (model->asking == &question_field && chat->count == 1) ||
-           (!has_replies && mentions_known_topic(model, message->text));
+        if (chat->lines[i].is_question)
+            return false;
+    return !question_is_statement(message->text) && mentions_known_topic(model, message->text);
 }
 
 static bool read_planner_line(const struct model *model, struct chat_entry *message)
@@ -114,60 +115,16 @@ static bool read_planner_line(const struct model *model, struct chat_entry *mess
         return false;
     }
 
-    const struct search_candidates candidates = planner_find_candidates(model, message->text);
-    message->option_count = 1 + candidates.count;
-    message->option = candidates.is_clear ? 1 : 0;
+    text_add(&summary, tr(language, "question", "질문"));
     return true;
 }
 
-static void append_planner_option(struct text *to, const struct model *model,
-                                  const struct chat_entry *message, uint32_t option)
+/* The draft lists the questions anyway, so the preview is needed only to rescue a skipped line. */
+static bool has_only_questions(const struct model *model, const struct chat_entry *messages,
+                               uint32_t count)
 {
-    const struct search_candidates candidates = planner_find_candidates(model, message->text);
-    if (option)
-        question_add_styled(to, search_get_candidate_question(model, &candidates.items[option - 1],
-                                                              model->language));
-    else
-        text_add(to, tr(model->language, "Discuss it", "토론하기"));
-}
-
-/* Adds the question if the host chose an answer of this sort. Returns whether it did. */
-static bool add_chosen_answer(struct model *model, const struct chat_entry *message, bool with_run)
-{
-    if (!message->option)
-        return false;
-
-    const struct search_candidates candidates = planner_find_candidates(model, message->text);
-    const struct search_candidate *chosen = &candidates.items[message->option - 1];
-    const bool has_run = !chosen->entry || faq_has_run(chosen->entry);
-    return has_run == with_run && planner_add_answer(model, chosen, message->text, message->name);
-}
-
-struct agenda_overflow {
-    uint32_t discussed, omitted; /* The first counts only questions that had an answer. */
-};
-
-/* The runs get their rows first. A question whose answer finds no row is discussed instead. */
-static struct agenda_overflow add_to_agenda(struct model *model, const struct chat_entry *messages,
-                                            uint32_t count)
-{
-    bool is_added[CHAT_LINES] = {false};
-    assert(count <= CHAT_LINES);
-    for (uint32_t i = 0; i < count; i++)
-        is_added[i] = add_chosen_answer(model, &messages[i], true);
-    for (uint32_t i = 0; i < count; i++)
-        is_added[i] |= add_chosen_answer(model, &messages[i], false);
-
-    struct agenda_overflow overflow = {0};
-    for (uint32_t i = 0; i < count; i++) {
-        if (is_added[i])
-            continue;
-        if (planner_add_discussion(model, messages[i].text, messages[i].name))
-            overflow.discussed += messages[i].option != 0;
-        else
-            overflow.omitted++;
-    }
-    return overflow;
+    (void)messages;
+    return has_pasted_questions(model) && count == paste_preview_of(model)->chat.count;
 }
 
 /* Not every participant asks a question, so only a document that has somebody new replaces the
@@ -186,36 +143,26 @@ static bool should_use_roster(const struct agenda *plan, const struct chat *chat
     return false;
 }
 
-/* A list replaces the agenda, whereas a single question joins those that were planned before. */
-static void use_pasted_questions(struct model *model, const struct chat_entry *message,
+static void use_pasted_questions(struct model *model, const struct chat_entry *messages,
                                  uint32_t count)
 {
-    if (count > 1 || meeting_of(model)->is_proposal)
-        planner_clear(model);
-    const struct agenda_overflow overflow = add_to_agenda(model, message, count);
+    if (count > PLANNER_QUESTIONS_MAX) {
+        model_tell(model,
+                   tr(model->language, "The limit is %d questions. Paste fewer.",
+                      "질문은 최대 %d개입니다. 줄여서 붙여 넣으세요."),
+                   PLANNER_QUESTIONS_MAX);
+        return;
+    }
 
     const struct chat *chat = &paste_preview_of(model)->chat;
-    if (should_use_roster(&meeting_of(model)->plan, chat)) {
-        chat_use_roster(model, chat);
-        if (chat->roster_count > PEOPLE_MAX)
-            model_tell(model, "%s",
-                       tr(model->language,
-                          "Only the first four people guess. Press e to change them.",
-                          "예측은 처음 4명만 합니다. e로 이름을 바꿀 수 있습니다."));
-    }
-    model->asking = FIELD_NONE;
-    if (overflow.omitted)
-        model_tell(model,
-                   tr(model->language,
-                      "A meeting has at most 4 runs and 8 items, so %u did not fit.",
-                      "모임에는 실험 4개를 포함해 8개까지만 넣을 수 있어 %u개는 빠졌습니다."),
-                   overflow.omitted);
-    else if (overflow.discussed)
-        model_tell(model,
-                   tr(model->language, "A meeting has at most 4 runs, so you discuss the other %u.",
-                      "모임의 실험은 4개까지이므로 나머지 %u개는 토론 주제로 넣었습니다."),
-                   overflow.discussed);
-    store_plan(model);
+    struct planner_draft *draft = planner_draft_of(model);
+    memcpy(draft->roster, chat->roster, sizeof draft->roster);
+    draft->roster_count = 0;
+    if (should_use_roster(&meeting_of(model)->plan, chat))
+        draft->roster_count = chat->roster_count;
+
+    planner_draft_fill(model, messages, count);
+    planner_review_begin(model);
 }
 
 static void use_distinct_names(struct model *model, const struct chat_entry *message,
@@ -244,10 +191,8 @@ static void use_planner_lines(struct model *model, const struct chat_entry *mess
 const struct chat_reader planner_reader = {.prepare_questions = prepare_questions,
                                            .ignores_participants = has_pasted_questions,
                                            .parse = read_planner_line,
-                                           .append_option = append_planner_option,
+                                           .accepts_immediately = has_only_questions,
                                            .accept = use_planner_lines,
-                                           .heading = {{"NAME", "이름"}},
-                                           .button = {{"Add to the meeting", "모임에 넣기"}},
                                            .uses_every_line = true,
                                            .keeps_unassigned = true,
                                            .reads_single_line = true,

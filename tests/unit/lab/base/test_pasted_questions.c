@@ -45,6 +45,11 @@ static void each_layout_yields_its_questions(void **state)
         {"## Mina\n<summary>Why shard?</summary>\nSee a.b/?c and id = ?\n## Summary\nWhy not?\n## "
          "What went well?",
          "[Mina]Why shard?[]Why not?"},
+        {"## A\n- 잘 읽었다.\n- 왜 쓰는지\n## B\n1. RDB란?\n2. AOF란?\n3. 어렵다.\n## C\n"
+         "### 궁금했던 점\n- 왜 느린지 모르겠습니다.\n- 궁금해서 찾아봤습니다.",
+         "[A]왜 쓰는지[B]RDB란?[B]AOF란?[C]왜 느린지 모르겠습니다."},
+        {"## Chapter 11\n- Why push?\n- It was hard.\n## Chapter 12\n1. Why poll?\n2. Why wait?",
+         "[]Why push?[]Why poll?[]Why wait?"},
         {"| Who | Question |\n|---|---|\n| Mina | Why shard? |", "[Mina]Why shard?"},
         {"1) 민수: 왜 쓰나요?\n② SPOF란?\nhow do we shard",
          "[민수]왜 쓰나요?[]SPOF란?[]how do we shard"},

@@ -1,4 +1,4 @@
-/* Tests that the host chooses each answer, and that an answer plays only its own run. */
+/* Tests that a question keeps its words, and that an answer plays only its own run. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
@@ -6,9 +6,7 @@
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/modes/meeting/answers.h"
 
-#define LOSS_QUESTION "Does Redis lose data when it crashes?"
-#define SPOF_QUESTION "What is a SPOF, and how do we remove it?"
-#define AOF_QUESTION  "How do we turn on the AOF without losing the existing data?"
+#define AOF_QUESTION "How do we turn on the AOF without losing the existing data?"
 
 static struct lab *open_planner(const struct where *location)
 {
@@ -16,78 +14,6 @@ static struct lab *open_planner(const struct where *location)
     type(lab, "g");
     planner_clear(&lab->model);
     return lab;
-}
-
-static void each_option_is_chosen_by_key_and_stored(void **state)
-{
-    (void)state;
-    struct where location = place_make();
-    struct lab *lab = open_planner(&location);
-    const struct search_candidates offered = planner_find_candidates(&lab->model, LOSS_QUESTION);
-    const struct agenda *plan = &meeting_of(&lab->model)->plan;
-    char id[FAQ_ID_BYTES] = "";
-    assert_true(offered.count > 1);
-
-    for (uint32_t i = 0; i < offered.count; i++) {
-        paste(lab, SPOF_QUESTION "\n" LOSS_QUESTION);
-        type(lab, "0");
-        press(lab, KEY_CODE_DOWN);
-        submit_words(lab, (const char[]){(char)('1' + i), '9', 0});
-        assert_ptr_equal(agenda_find_entry(&lab->model, plan, 0, 0), offered.items[i].entry);
-        text_add(&TEXT_CLEARED(id), offered.items[i].entry->id);
-    }
-    kill_lab(lab);
-
-    lab = start_with_progress(&location, LANGUAGE_EN);
-    type(lab, "g");
-    plan = &meeting_of(&lab->model)->plan;
-    assert_string_equal(plan->answers[0][0].entry, id);
-    assert_string_equal(plan->answers[0][0].question, LOSS_QUESTION);
-    assert_string_equal(plan->discussions.items[0].question, SPOF_QUESTION);
-    assert_string_equal(plan->discussions.items[0].related[LANGUAGE_EN], "");
-    kill_lab(lab);
-    place_remove(&location);
-}
-
-static void a_fifth_run_becomes_a_discussion(void **state)
-{
-    (void)state;
-    struct lab *lab = open_planner(NULL);
-    const struct agenda *plan = &meeting_of(&lab->model)->plan;
-    paste(lab, SPOF_QUESTION "\nHow many WebSockets fit in 4 GB?\nWhat is the Keep-Alive header?\n"
-                             "What is a cache stampede?\n" LOSS_QUESTION);
-    press(lab, KEY_CODE_ENTER);
-
-    assert_int_equal(plan->lesson_count, MEETING_LESSONS);
-    assert_int_equal(plan->discussions.count, 1);
-    assert_string_equal(plan->discussions.items[0].question, LOSS_QUESTION);
-    assert_shows(lab, "at most 4 runs, so you discuss the other 1.");
-    close_lab(lab);
-}
-
-static void a_click_chooses_and_a_correction_forgets_the_choice(void **state)
-{
-    static const int sizes[][2] = {{40, 28}, {80, 24}, {120, 40}};
-    (void)state;
-    struct lab *lab = open_planner(NULL);
-    const struct chat_entry *entries = paste_preview_of(&lab->model)->entries;
-
-    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-        set_size(lab, sizes[i][0], sizes[i][1]);
-        paste(lab, LOSS_QUESTION "\n" SPOF_QUESTION "\nWho presents next week?");
-        assert_fits_everywhere(lab);
-        assert_int_equal(entries[2].option, 0);
-        if (!lab->canvas.large)
-            page_click_on(lab, "What is a SPOF");
-        page_click_on(lab, "○ Discuss it");
-        assert_int_equal(entries[0].option, 1);
-        assert_int_equal(entries[1].option, 0);
-
-        submit_words(lab, "c?");
-        assert_int_equal(entries[1].option, 1);
-        press(lab, KEY_CODE_ESCAPE);
-    }
-    close_lab(lab);
 }
 
 static void a_pasted_question_keeps_its_subject(void **state)
@@ -180,9 +106,6 @@ static void an_answer_without_a_run_joins_a_run_only_in_a_full_plan(void **state
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_option_is_chosen_by_key_and_stored),
-        cmocka_unit_test(a_fifth_run_becomes_a_discussion),
-        cmocka_unit_test(a_click_chooses_and_a_correction_forgets_the_choice),
         cmocka_unit_test(a_pasted_question_keeps_its_subject),
         cmocka_unit_test(an_answer_without_a_run_leads_to_its_drill),
         cmocka_unit_test(an_answer_without_a_run_joins_a_run_only_in_a_full_plan)};

@@ -283,7 +283,7 @@ static void a_paste_is_read_as_questions_or_names(void **state)
     type(lab, "g");
     for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
         paste(lab, pastes[i]);
-        press(lab, KEY_CODE_ENTER);
+        accept_questions(lab);
     }
     assert_string_equal(plan->names[0], "Ha");
     assert_int_equal(plan->lesson_count, 2);
@@ -295,7 +295,7 @@ static void paste_and_accept(struct lab *lab, const char *text)
 {
     paste(lab, text);
     assert_fits_everywhere(lab);
-    press(lab, KEY_CODE_ENTER);
+    accept_questions(lab);
 }
 
 static void questions_are_read_in_any_layout(void **state)
@@ -337,8 +337,7 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
     paste(lab, "Do we need a CDN?");
-    assert_shows(lab, "● Discuss it");
-    press(lab, KEY_CODE_ENTER);
+    accept_questions(lab);
     assert_shows(lab, "1 question in 3 min");
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
