@@ -2,6 +2,7 @@
 #ifndef LAB_MAIN_MODES_H
 #define LAB_MAIN_MODES_H
 
+#include "lab/modes/beliefs/screen.h"
 #include "lab/modes/brief/mode.h"
 #include "lab/modes/embed/mode.h"
 #include "lab/modes/explore/mode.h"

@@ -1,6 +1,7 @@
 /* Defines the table of the lab's screens. */
 #include "lab/main/screens.h"
 
+#include "lab/modes/beliefs/screen.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/flow/search_hit.h"
 #include "lab/modes/lesson/steps/work.h"
@@ -21,7 +22,7 @@ const struct screen *const screens[] = {
     /* Analyses. */
     &project_screen, &spof_report_screen, &limit_screen,
     /* Experiments. */
-    &experiment_screen,
+    &experiment_screen, &beliefs_screen,
     /* Lessons. */
     &lesson_screen, &lesson_hit_screen, &explore_step_screen, &try_screen, &guess_screen,
     &watch_screen, &explain_screen, &fix_screen, &replay_screen, &work_screen, &values_screen,

@@ -99,7 +99,7 @@ static const struct {
     {PLAIN_AT_VARY, "0, undo", {{"undo the last change", "마지막 변경 취소"}}},
     {PLAIN_IN_LESSON, "b, brief", {{"show the scenario again", "상황 다시 보기"}}},
     {PLAIN_IN_LESSON, "back", {{"go to the previous step", "이전 단계로 이동"}}},
-    {PLAIN_IN_LESSON | PLAIN_AT_COMMANDS | PLAIN_AT_EXPLORE | PLAIN_AT_STEPPER,
+    {PLAIN_IN_LESSON | PLAIN_AT_COMMANDS | PLAIN_AT_EXPLORE | PLAIN_AT_STEPPER | PLAIN_AT_BELIEFS,
      "home",
      {{"return to the topics", "주제 목록으로 이동"}}},
     {EVERYWHERE, "L", {{"한국어로 바꾸기", "switch to English"}}},

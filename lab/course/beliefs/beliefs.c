@@ -162,6 +162,16 @@ const char *belief_get_verdict_label(enum belief_verdict verdict, enum language 
     return labels[verdict].in[language];
 }
 
+void belief_append_record(struct text *to, const struct common_belief *belief,
+                          enum belief_verdict guess, enum language language)
+{
+    text_printf(to, "%s: %s", belief_get_verdict_label(belief->verdict, language),
+                belief->claim.in[language]);
+    if (guess != belief->verdict)
+        text_printf(to, tr(language, " (Our guess: %s)", " (모임의 예측: %s)"),
+                    belief_get_verdict_label(guess, language));
+}
+
 static struct saved_result belief_make_key(const struct common_belief *belief, uint64_t meeting_ms)
 {
     struct saved_result key = {.topic = "belief", .started_ms = meeting_ms, .name = "guess"};

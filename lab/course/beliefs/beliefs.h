@@ -54,6 +54,9 @@ int beliefs_find(const struct beliefs *beliefs, const char *id); /* Returns -1 i
 /* Appends the address, with its `#`, that opens the belief, or the list if it is NULL. */
 void belief_append_address(struct text *to, const struct common_belief *belief);
 const char *belief_get_verdict_label(enum belief_verdict verdict, enum language language);
+/* Appends one line for a meeting's summary, with the claim, the verdict and the group's guess. */
+void belief_append_record(struct text *to, const struct common_belief *belief,
+                          enum belief_verdict guess, enum language language);
 
 /* A `meeting_ms` of 0 means the learner's own guess. BELIEF_UNJUDGED stands for no guess. */
 enum belief_verdict belief_load_guess(struct progress *progress, const struct common_belief *belief,

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "lab/modes/explore/layout.h"
+#include "lab/modes/explore/screen.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/stepper/stepper.h"
 #include "lab/modes/explore/tradeoffs/view.h"
@@ -400,6 +401,22 @@ static void leave_live_mode(struct explore *explore)
     story_update_stage(explore);
     player_close(&explore->player);
     explore_request_rows(explore);
+}
+
+void explore_print_results(struct model *model)
+{
+    leave_live_mode(explore_get_state(model));
+    if (tradeoffs_is_open(explore_get_state(model))) {
+        explore_print_tradeoffs(model);
+        return;
+    }
+
+    struct explore *explore = explore_get_state(model);
+    char table[EXPLORE_TABLE_BYTES] = "";
+    while (explore_rows_run_slice(&explore->rows))
+        ;
+    explore_append_table(&TEXT(table), explore, model->language);
+    fputs(table, stdout);
 }
 
 enum plain_way explore_run_plain_mode(struct model *model)

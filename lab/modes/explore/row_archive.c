@@ -5,9 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/model/state.h"
 #include "lab/base/files/alloc.h"
 #include "lab/session/language/script_system.h"
 #include "sim/engine/hash.h"
+
+struct row_archive *row_archive_of(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct row_archive)};
+    return model_state(model, &type);
+}
 
 uint64_t row_archive_make_key(const struct experiment *experiment)
 {

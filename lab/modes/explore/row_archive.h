@@ -16,6 +16,11 @@ struct row_archive {
     int next_entry;
 };
 
+struct model;
+
+/* Returns the archive that all screens share. Explore clears it when the program ends. */
+struct row_archive *row_archive_of(const struct model *model);
+
 /* Summarizes what decides a row besides its plan: the file, its system, numbers and seed. */
 uint64_t row_archive_make_key(const struct experiment *experiment);
 

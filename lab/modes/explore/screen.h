@@ -28,5 +28,7 @@ struct experiment *explore_load_experiment(const struct explore_request *request
 /* These return false with the reason in the model's message. */
 bool explore_open_from_request(struct model *model, const struct explore_request *request);
 bool explore_open_from_address(struct model *model, const struct address *address);
+/* Completes the open experiment's table or answer, and prints it without reading a line. */
+void explore_print_results(struct model *model);
 
 #endif

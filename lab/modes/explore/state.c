@@ -249,16 +249,10 @@ void explore_close(struct model *model)
     memset(explore, 0, sizeof *explore);
 }
 
-static struct row_archive *get_row_archive(const struct model *model)
-{
-    static const struct state_type type = {sizeof(struct row_archive)};
-    return model_state(model, &type);
-}
-
 static void release_explore(struct model *model)
 {
     explore_close(model);
-    row_archive_clear(get_row_archive(model));
+    row_archive_clear(row_archive_of(model));
 }
 
 /* A link pauses where its figures were read, which is after `settle` unless it names a moment. */
@@ -296,7 +290,7 @@ void explore_open(struct model *model, struct experiment *experiment,
     explore_close(model);
     model->chart_shift = 0;
     explore->experiment = experiment;
-    explore->rows.archive = get_row_archive(model);
+    explore->rows.archive = row_archive_of(model);
     explore->host = options->host;
     explore->tour = options->tour;
     explore->hidden = options->hidden;

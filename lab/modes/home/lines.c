@@ -5,12 +5,14 @@
 #include <string.h>
 
 #include "lab/app/plain/plain_say.h"
+#include "lab/course/beliefs/beliefs.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/path.h"
 #include "lab/course/path/path_position.h"
 #include "lab/modes/home/card.h"
 #include "lab/modes/home/labels.h"
+#include "lab/modes/home/other_rows.h"
 #include "lab/modes/home/stages.h"
 #include "lab/modes/home/takeaways.h"
 
@@ -136,6 +138,8 @@ static void print_home_menu(const struct model *model)
         print_chapters(home, model->language);
     for (int i = 0; !home->by_chapter && i < path->topic_count; i++)
         print_topic(model, &path->topics[i]);
+    if (other_rows_find(HOME_BELIEFS)->is_listed(model))
+        printf(BELIEFS_NAME "  %s\n", beliefs_title.in[model->language]);
     if (home_has_book(model))
         printf("b  %s\n", home->by_chapter
                               ? tr(model->language, "List by topic", "주제별 보기")
@@ -170,6 +174,8 @@ static void handle_input_line(struct model *model, const char *line)
         switch_list(model);
     else if (strcmp(line, "s") == 0)
         screen_enter(model, "sandbox", 0);
+    else if (strcmp(line, BELIEFS_NAME) == 0)
+        screen_enter(model, BELIEFS_NAME, 0);
     else if (strcmp(line, "d") == 0)
         screen_enter(model, "briefs", 0);
     else if (strcmp(line, "w") == 0 && home_get_loaded_experiments(model)->count)

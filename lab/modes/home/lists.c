@@ -28,10 +28,10 @@ bool topics_is_folded(const struct model *model, const struct path_topic *topic)
 /* --- Rows ------------------------------------------------------------------------------------- */
 
 static void topics_list_other_rows(struct topics_list *list, const struct model *model,
-                                   bool precedes_topics)
+                                   enum other_row_place place)
 {
     for (const struct other_row *row = other_rows; row->cursor; row++)
-        if (row->precedes_topics == precedes_topics && row->is_listed(model))
+        if (row->place == place && row->is_listed(model))
             topics_list_add(list, row->cursor, row->cursor == home_of(model)->cursor);
 }
 
@@ -65,7 +65,7 @@ struct topics_list topics_list_rows(const struct model *model)
     bool has_folded_row = false;
     if (home_shows_stages(model))
         topics_list_add(&list, HOME_PATH, true);
-    topics_list_other_rows(&list, model, true);
+    topics_list_other_rows(&list, model, ROW_BEFORE_TOPICS);
 
     for (int i = 0; i < path->topic_count; i++) {
         const struct path_topic *topic = &path->topics[i];
@@ -73,6 +73,8 @@ struct topics_list topics_list_rows(const struct model *model)
         if (is_folded && has_folded_row)
             continue;
 
+        if (is_folded)
+            topics_list_other_rows(&list, model, ROW_AFTER_TOPICS);
         has_folded_row |= is_folded;
         if (topic == selected || (is_folded && topics_is_folded(model, selected)))
             topics_list_add(&list, cursor, true);
@@ -82,7 +84,9 @@ struct topics_list topics_list_rows(const struct model *model)
             topics_list_add(&list, path_choose_topic_step(model, topic), false);
     }
 
-    topics_list_other_rows(&list, model, false);
+    if (!has_folded_row)
+        topics_list_other_rows(&list, model, ROW_AFTER_TOPICS);
+    topics_list_other_rows(&list, model, ROW_AT_END);
     return list;
 }
 

@@ -2,6 +2,7 @@
 #include "lab/modes/home/other_rows.h"
 
 #include "lab/course/experiment/tradeoffs.h"
+#include "lab/modes/beliefs/screen.h"
 #include "lab/modes/search/index/results.h"
 #include "lab/app/model/screens.h"
 
@@ -49,6 +50,27 @@ static void take_meeting_card(struct home_card *card, const struct model *model)
         "Enter", tr(model->language, "Open the meeting", "모임 열기"), .primary = true};
 }
 
+static void take_beliefs_card(struct home_card *card, const struct model *model)
+{
+    const int count = beliefs_get_list(model)->count, guessed = beliefs_count_guesses(model, 0);
+    struct text teaser = TEXT(card->teaser);
+    card->title = beliefs_title.in[model->language];
+    text_printf(&teaser,
+                tr(model->language,
+                   "Guess whether %d things that developers often say are true, and see the run "
+                   "that decides each. It takes about %d minutes.",
+                   "개발자들이 흔히 하는 말 %d가지가 맞는지 예측하고, 실행 결과로 확인합니다. 약 "
+                   "%d분이 걸립니다."),
+                count, BELIEFS_MINUTES);
+
+    card->buttons[0] =
+        (struct ui_button){"Enter", tr(model->language, "Start", "시작"), .primary = true};
+    if (guessed == count)
+        card->buttons[0].label = tr(model->language, "See the verdicts", "판정 보기");
+    else if (guessed)
+        card->buttons[0].label = tr(model->language, "Continue", "이어서 하기");
+}
+
 /* --- The rows --------------------------------------------------------------------------------- */
 
 static bool has_unfinished_meeting(const struct model *model)
@@ -74,6 +96,39 @@ static void open_meeting_tab(struct model *model)
     screen_enter(model, "meeting", 0);
 }
 
+static bool has_beliefs(const struct model *model)
+{
+    return home_get_loaded_experiments(model)->count && beliefs_get_list(model)->count;
+}
+
+static bool has_guessed_all_beliefs(const struct model *model)
+{
+    return beliefs_count_guesses(model, 0) == beliefs_get_list(model)->count;
+}
+
+/* The panel starts at the belief that Enter opens. */
+static const char *get_belief_line(const struct model *model, int index, const char **mark)
+{
+    const struct beliefs *list = beliefs_get_list(model);
+    const enum belief_verdict *guesses = beliefs_get_guesses(model, 0);
+    const bool is_done = has_guessed_all_beliefs(model);
+    *mark = UI_LINE("?");
+    for (int i = 0; i < list->count; i++)
+        if ((is_done || guesses[i] == BELIEF_UNJUDGED) && index-- == 0)
+            return list->items[i].claim.in[model->language];
+    return NULL;
+}
+
+/* The number after the last belief opens the list. */
+static void open_beliefs(struct model *model)
+{
+    int index = 0;
+    while (index < beliefs_get_list(model)->count &&
+           beliefs_get_guesses(model, 0)[index] != BELIEF_UNJUDGED)
+        index++;
+    beliefs_screen.open(model, (uint64_t)index + 1);
+}
+
 static bool has_any_questions(const struct model *model)
 {
     return home_get_loaded_experiments(model)->count > 0;
@@ -96,7 +151,7 @@ static void open_list_of_questions(struct model *model)
 }
 
 const struct other_row other_rows[] = {{.cursor = HOME_MEETING,
-                                        .precedes_topics = true,
+                                        .place = ROW_BEFORE_TOPICS,
                                         .mark = UI_YOU("●"),
                                         .title = {{"Unfinished meeting", "끝나지 않은 모임"}},
                                         .panel_title = {{"Agenda", "모임 순서"}},
@@ -104,6 +159,16 @@ const struct other_row other_rows[] = {{.cursor = HOME_MEETING,
                                         .make_card = take_meeting_card,
                                         .get_line = get_meeting_line,
                                         .open = open_meeting_tab},
+                                       {.cursor = HOME_BELIEFS,
+                                        .place = ROW_AFTER_TOPICS,
+                                        .mark = UI_LINE("○"),
+                                        .is_done = has_guessed_all_beliefs,
+                                        .title = {{"Common beliefs", "흔한 통념"}},
+                                        .panel_title = {{"True or false?", "맞을까요, 틀릴까요?"}},
+                                        .is_listed = has_beliefs,
+                                        .make_card = take_beliefs_card,
+                                        .get_line = get_belief_line,
+                                        .open = open_beliefs},
                                        {.cursor = HOME_ALL_QUESTIONS,
                                         .mark = UI_LINE("?"),
                                         .title = {{"All questions", "모든 질문"}},

@@ -1,13 +1,16 @@
-/* The rows of home's list that are no topics. A new one needs a cursor in home.h and a row here. */
+/* The rows of home's list that are no topics. A new one needs a cursor and a row here. */
 #ifndef LAB_MODES_HOME_OTHER_ROWS_H
 #define LAB_MODES_HOME_OTHER_ROWS_H
 
 #include "lab/modes/home/card.h"
 
+#define HOME_BELIEFS (HOME_ALL_QUESTIONS + 1)
+
 struct other_row {
     uint32_t cursor;
-    bool precedes_topics;
+    enum other_row_place { ROW_AT_END, ROW_BEFORE_TOPICS, ROW_AFTER_TOPICS } place;
     const char *mark;
+    bool (*is_done)(const struct model *model); /* A tick then replaces the mark. May be NULL. */
     struct words title, panel_title;
     bool (*is_listed)(const struct model *model);
     void (*make_card)(struct home_card *card, const struct model *model);

@@ -281,6 +281,8 @@ static struct topics_row make_topic_row(const struct model *model, uint32_t curs
 {
     const enum language language = model->language;
     const struct other_row *other = other_rows_find(cursor);
+    if (other && other->is_done && other->is_done(model))
+        return (struct topics_row){.mark = UI_GOOD("✓"), .title = other->title.in[language]};
     if (other)
         return (struct topics_row){.mark = other->mark, .title = other->title.in[language]};
 

@@ -6,6 +6,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/course/path/lesson_list.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/chat.h"
 #include "lab/modes/meeting/storage.h"
@@ -405,6 +406,11 @@ static const struct action planning_keys[] = {
      {"core topics", "핵심 주제"},
      .call = choose_core_topics,
      .here = agenda_has_core_topics},
+    {"v",
+     IN_HELP,
+     {"common beliefs", "흔한 통념"},
+     .call = beliefs_item_toggle,
+     .here = beliefs_item_is_offered},
     {.also = paste_keys, .line = IN_HELP},
     {.also = lesson_list_keys},
     {0}};

@@ -7,6 +7,7 @@
 #include "lab/course/path/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/answers.h"
 #include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/records.h"
@@ -160,8 +161,12 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
         int row = area.row + (int)agenda->lesson_count * step + (int)i;
-        int tag_column =
-            ui_right(canvas, row, end, STYLE_MUTED, tr(model->language, "discuss", "토론"));
+        char tag[32] = "";
+        if (agenda->discussions.items[i].is_beliefs)
+            text_printf(&TEXT(tag), tr(model->language, "%d min", "%d분"), BELIEFS_MINUTES);
+        else
+            text_add(&TEXT(tag), tr(model->language, "discuss", "토론"));
+        int tag_column = ui_right(canvas, row, end, STYLE_MUTED, tag);
         ui_printf(canvas, row, area.column, end, STYLE_MUTED, "%u", agenda->lesson_count + i + 1);
         ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, tag_column - 1, STYLE_TEXT,
                          agenda->discussions.items[i].question);
@@ -205,18 +210,29 @@ static void draw_picker_keys(const struct model *model, struct canvas *canvas, s
 {
     int row = inside.row + inside.rows - (canvas->phone ? TAP_ROWS + 2 : 0);
     int column = inside.column - 1 + !canvas->large * !canvas->phone;
-    int end = ui_text(canvas, row, column, 0, STYLE_TEXT,
-                      tr(model->language, " " UI_YOU("p") " plan by chapter ",
-                         " " UI_YOU("p") " 책 목차에서 고르기 "));
-    canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? TAP_ROWS : 1, end - column,
-                spot_key("p"));
-    const char *label =
-        tr(model->language, " " UI_YOU("c") " core topics ", " " UI_YOU("c") " 핵심 주제 ");
-    if (!agenda_has_core_topics(model))
-        return;
-    ui_text(canvas, row, end, 0, STYLE_TEXT, label);
-    canvas_spot(canvas, row - canvas->phone, end, canvas->phone ? TAP_ROWS : 1, ui_width(label),
-                spot_key("c"));
+    static const struct {
+        const char *key;
+        struct words label, short_label;
+        bool (*is_offered)(const struct model *model);
+    } keys[] = {{"p",
+                 {{"plan by chapter", "책 목차에서 고르기"}},
+                 {{"chapters", "책 목차"}},
+                 home_has_book},
+                {"c", {{"core topics", "핵심 주제"}}, {{"topics", "주제"}}, agenda_has_core_topics},
+                {"v", {{"beliefs", "통념"}}, {{"beliefs", "통념"}}, beliefs_item_is_offered}};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        if (!keys[i].is_offered(model))
+            continue;
+
+        const struct words *label = &keys[i].label;
+        if (canvas->phone)
+            label = &keys[i].short_label;
+        const int end = ui_printf(canvas, row, column, 0, STYLE_TEXT, " " UI_YOU("%s") " %s ",
+                                  keys[i].key, label->in[model->language]);
+        canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? TAP_ROWS : 1, end - column,
+                    spot_key(keys[i].key));
+        column = end;
+    }
 }
 
 static void describe_progress(struct text *out, const struct model *model)

@@ -8,6 +8,7 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/answers.h"
 #include "lab/modes/meeting/live_topic.h"
 #include "lab/modes/meeting/scenarios.h"
@@ -56,8 +57,7 @@ void meeting_tick(struct model *model)
     if (!model->wall_ms)
         return;
     meeting->now_ms = model->wall_ms();
-    if ((meeting_is_on(model) || model->screen == &discussion_screen) &&
-        meeting->now_ms / 1000 != before_ms / 1000)
+    if (meeting_is_running(model) && meeting->now_ms / 1000 != before_ms / 1000)
         model->redraw = true;
 }
 
@@ -196,7 +196,7 @@ static uint32_t count_minutes_from(const struct model *model, const struct agend
                                    uint32_t first)
 {
     uint32_t minutes = (agenda->lesson_count ? TAKEAWAY_MINUTES : 0) +
-                       agenda->discussions.count * DISCUSSION_MINUTES;
+                       discussions_count_minutes(&agenda->discussions, 0);
     for (uint32_t i = first; i < agenda->lesson_count; i++)
         minutes += agenda_topic_minutes(model, agenda, i);
     return minutes;
@@ -213,9 +213,12 @@ uint64_t meeting_expected_end_ms(const struct model *model)
     if (meeting->stage == MEETING_AT_TAKEAWAYS)
         return meeting_elapsed_ms(model);
     uint32_t minutes = count_minutes_from(model, &meeting->agenda, meeting->at + 1);
-    if (meeting->stage == MEETING_AT_DISCUSSION)
-        return meeting_elapsed_ms(model) +
-               (minutes - (meeting->stage_index + 1) * DISCUSSION_MINUTES) * MINUTE_MS;
+    if (meeting->stage == MEETING_AT_DISCUSSION) {
+        const struct discussions *discussions = &meeting->agenda.discussions;
+        minutes -= discussions_count_minutes(discussions, 0) -
+                   discussions_count_minutes(discussions, meeting->stage_index + 1);
+        return meeting_elapsed_ms(model) + minutes * MINUTE_MS;
+    }
     if (meeting->stage == MEETING_AT_ANSWER)
         minutes +=
             count_answer_minutes(model, &meeting->agenda, meeting->at, meeting->stage_index + 1);

@@ -11,12 +11,14 @@
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
 #include "lab/modes/meeting/summary/retro.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/chat.h"
 #include "lab/modes/meeting/meeting.h"
 #include "lab/modes/meeting/storage.h"
 #include "lab/modes/meeting/records.h"
 
 static const struct screen outcome_field;
+static void go_past_discussion(struct model *model);
 
 static struct discussion *get_shown_discussion(const struct model *model)
 {
@@ -41,9 +43,17 @@ void discussion_keep_draft(struct model *model)
 
 static void open_discussion(struct model *model, uint64_t index)
 {
+    static const struct beliefs_host host = {.resume = meeting_resume,
+                                             .finish = go_past_discussion,
+                                             .append_progress = meeting_append_progress};
+    meeting_set_stage(model, MEETING_AT_DISCUSSION, (uint32_t)index);
+    if (get_shown_discussion(model)->is_beliefs) {
+        beliefs_open_in_meeting(model, &host, meeting_of(model)->started_ms);
+        return;
+    }
+
     drive_play(model, false);
     model_show_first(model, &discussion_screen);
-    meeting_set_stage(model, MEETING_AT_DISCUSSION, (uint32_t)index);
     model->asking = &outcome_field;
     field_set(&model->field, get_shown_discussion(model)->outcome);
 }

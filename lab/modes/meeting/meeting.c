@@ -7,6 +7,7 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/course/path/home.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/answers.h"
 #include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/chat.h"
@@ -136,6 +137,12 @@ bool meeting_is_on(const struct model *model)
     return flow_of(model)->group == &group;
 }
 
+bool meeting_is_running(const struct model *model)
+{
+    return meeting_is_on(model) || model->screen == &discussion_screen ||
+           beliefs_are_shown_in_meeting(model);
+}
+
 bool meeting_is_unfinished(const struct model *model)
 {
     return meeting_of(model)->started_ms != 0;
@@ -208,6 +215,7 @@ static void show_summary(struct model *model)
     store_agenda(model);
     store_finish(model);
     meeting->took_ms = meeting_elapsed_ms(model);
+    meeting->summarized_ms = meeting->started_ms;
     meeting->started_ms = meeting->stage_index = 0;
     meeting->stage = MEETING_AT_LESSON;
     meeting->plan.lesson_count = meeting->plan.discussions.count = 0;
@@ -379,6 +387,7 @@ bool meeting_recall_last(struct model *model)
     if (agenda_is_empty(&meeting->agenda) && load_finished(model)) {
         records_from_progress(model);
         meeting->took_ms = meeting_elapsed_ms(model);
+        meeting->summarized_ms = meeting->started_ms;
         meeting->started_ms = 0;
     }
     return !agenda_is_empty(&meeting->agenda);
@@ -395,11 +404,6 @@ static void on_tick(struct model *model)
     live_topic_record_result(model);
     meeting_record_comparison(model);
     meeting_record_conclusion(model);
-}
-
-static bool shows_clock(const struct model *model)
-{
-    return meeting_is_on(model) || model->screen == &discussion_screen;
 }
 
 static void restored(struct model *model)
@@ -425,5 +429,5 @@ const struct listener meeting_listener = {.restored = restored,
                                           .released = release_meeting,
                                           .moves = needs_meeting_frames,
                                           .work = pending_tables_work,
-                                          .ticks = shows_clock,
+                                          .ticks = meeting_is_running,
                                           .tick = on_tick};

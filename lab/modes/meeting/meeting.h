@@ -121,7 +121,8 @@ struct meeting {
     uint32_t
         number; /* The number of the last meeting in the progress file; 0 if it is not there. */
     uint64_t took_ms;
-    char saved_as[96]; /* The Markdown file of its summary, or "". */
+    uint64_t summarized_ms; /* The `started_ms` of the meeting that the summary shows. */
+    char saved_as[96];      /* The Markdown file of its summary, or "". */
 
     const struct screen *noting_from;  /* The field that a note has interrupted. */
     const struct screen *what_if_from; /* The step to which Explore returns. */
@@ -143,7 +144,9 @@ extern const struct listener meeting_listener;
 
 bool meeting_is_unfinished(const struct model *model);
 bool meeting_is_on(const struct model *model); /* The open lesson belongs to it. */
-void meeting_start(struct model *model);       /* Starts the plan. */
+/* The meeting shows a lesson, a discussion or the beliefs. */
+bool meeting_is_running(const struct model *model);
+void meeting_start(struct model *model); /* Starts the plan. */
 void meeting_resume(struct model *model);
 void meeting_next(struct model *model); /* Goes to the next lesson, or to the summary. */
 void meeting_set_stage(struct model *model, enum meeting_stage stage, uint32_t index);

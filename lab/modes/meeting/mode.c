@@ -29,19 +29,14 @@ static bool meeting_mode_open_address(struct model *model, const struct address 
     return true;
 }
 
-static bool meeting_mode_is_hosting(const struct model *model)
-{
-    return meeting_is_on(model) || model->screen == &discussion_screen;
-}
-
 static bool meeting_mode_is_shown(const struct model *model)
 {
-    return meeting_mode_is_hosting(model) || guest_is_shown(model);
+    return meeting_is_running(model) || guest_is_shown(model);
 }
 
 static bool meeting_mode_append_address(struct text *to, const struct model *model)
 {
-    if (!meeting_mode_is_hosting(model))
+    if (!meeting_is_running(model))
         return guest_address_add(to, model);
     text_add(to, "#list=meeting&step=" RESUME_STEP);
     return true;

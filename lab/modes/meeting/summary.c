@@ -11,6 +11,7 @@
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/base/errors.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/summary/retro.h"
 #include "lab/modes/meeting/answers.h"
 #include "lab/modes/meeting/pending_conclusions.h"
@@ -257,6 +258,10 @@ static void copy_everything(struct model *model)
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
         const struct discussion *discussion = &agenda->discussions.items[i];
         append_copied_heading(&text, ++number, discussion->question, discussion->askers);
+        if (discussion->is_beliefs) {
+            beliefs_item_append_verdicts(&text, model);
+            continue;
+        }
         add_labeled(&text, model, RETRO_DISCUSSION,
                     discussion->outcome[0] ? discussion->outcome
                                            : retro_say(model->language, RETRO_NO_OUTCOME));

@@ -4,6 +4,7 @@
 
 #include "lab/course/experiment/topic_lesson.h"
 #include "lab/modes/meeting/records.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/session/link.h"
 #include "lab/tui/canvas/grapheme.h"
 #include "lab/tui/term/host.h"
@@ -94,6 +95,21 @@ static void append_chat_answer(struct text *to, const struct model *model, uint3
         append_chat_link(to, &question);
 }
 
+/* A shortened claim could say the opposite, so a short message only links to the beliefs. */
+static void append_chat_beliefs(struct text *to, const struct model *model,
+                                const struct chat_detail *detail)
+{
+    if (detail->max_chars == CHAT_MESSAGE_MAX_CHARS)
+        beliefs_item_append_verdicts(to, model);
+    if (!detail->has_links)
+        return;
+
+    char address[LINE_BYTES] = "";
+    belief_append_address(&TEXT(address), NULL);
+    retro_append_link(to, host_is_page() ? link_page() : NULL, address);
+    text_add_char(to, '\n');
+}
+
 static void append_chat_message(struct text *to, const struct model *model,
                                 const struct chat_detail *detail)
 {
@@ -110,6 +126,8 @@ static void append_chat_message(struct text *to, const struct model *model,
         append_chat_question(to, ++number, discussion->question, detail);
         if (discussion->outcome[0])
             append_shortened_line(to, discussion->outcome, detail->max_chars);
+        if (discussion->is_beliefs)
+            append_chat_beliefs(to, model, detail);
     }
 }
 

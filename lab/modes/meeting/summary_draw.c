@@ -5,6 +5,7 @@
 
 #include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
+#include "lab/modes/meeting/beliefs_item.h"
 #include "lab/modes/meeting/summary/retro.h"
 #include "lab/modes/meeting/pending_conclusions.h"
 #include "lab/modes/lesson/steps/close_guesses.h"
@@ -319,6 +320,13 @@ static int draw_discussion(const struct model *model, struct canvas *canvas, int
                            const struct discussion *discussion)
 {
     const struct rect area = {top, 2, 0, canvas->columns - 2};
+    if (discussion->is_beliefs) {
+        char verdicts[BELIEFS_ITEM_TEXT_BYTES] = "";
+        beliefs_item_append_verdicts(&TEXT(verdicts), model);
+        ui_heading(canvas, top, 0, canvas->columns, beliefs_title.in[model->language], NULL);
+        return 1 + add_text(canvas, area, top + 1, 0, STYLE_TEXT, verdicts);
+    }
+
     ui_heading(canvas, top, 0, canvas->columns, tr(model->language, "Discussion", "토론"), NULL);
     int row =
         top + 1 + draw_asked_question(canvas, top + 1, discussion->question, discussion->askers);

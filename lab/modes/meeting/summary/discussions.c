@@ -1,6 +1,10 @@
 /* Stores a meeting's discussions as results. See discussions.h. */
 #include "lab/modes/meeting/summary/discussions.h"
 
+#include <string.h>
+
+#include "lab/course/beliefs/beliefs.h"
+
 static const char *const related_part_names[LANGUAGES] = {"related/en", "related/ko"};
 
 static struct saved_result make_discussion_key(uint64_t meeting_ms, uint32_t index,
@@ -24,6 +28,8 @@ void discussions_store(struct progress *progress, uint64_t meeting_ms,
                                exists ? item->outcome : "", now_ms);
         progress_result_update(progress, make_discussion_key(meeting_ms, i, "askers"),
                                exists ? item->askers : "", now_ms);
+        progress_result_update(progress, make_discussion_key(meeting_ms, i, "content"),
+                               exists && item->is_beliefs ? BELIEFS_NAME : "", now_ms);
         for (int k = 0; k < LANGUAGES; k++)
             progress_result_update(progress,
                                    make_discussion_key(meeting_ms, i, related_part_names[k]),
@@ -47,6 +53,9 @@ void discussions_load(struct progress *progress, uint64_t meeting_ms,
             key = make_discussion_key(meeting_ms, i, related_part_names[k]);
             progress_result_find(progress, &key, item->related[k], sizeof item->related[k]);
         }
+        key = make_discussion_key(meeting_ms, i, "content");
+        progress_result_find(progress, &key, key.words, sizeof key.words);
+        item->is_beliefs = strcmp(key.words, BELIEFS_NAME) == 0;
         discussions->count += item->question[0] != 0;
     }
 }

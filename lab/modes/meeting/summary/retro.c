@@ -6,6 +6,7 @@
 
 #include "lab/modes/meeting/summary/discussions.h"
 #include "lab/base/words/markdown.h"
+#include "lab/course/beliefs/beliefs.h"
 
 static void local_time(uint64_t time_ms, const char *form, char *to, size_t bytes)
 {
@@ -116,11 +117,40 @@ static void write_closing_takeaways(const struct retro *retro, const struct retr
     fputs(written ? "\n" : "", retro->file);
 }
 
-static void write_discussions(const struct retro *retro, const struct discussions *discussions)
+static void write_belief_verdicts(const struct retro *retro, uint64_t meeting_ms)
+{
+    struct beliefs beliefs;
+    char line[CONCLUSION_LINE_BYTES];
+    beliefs_read(&beliefs, retro->language, &TEXT(line));
+    for (int i = 0; i < beliefs.count; i++) {
+        const enum belief_verdict guess =
+            belief_load_guess(retro->progress, &beliefs.items[i], meeting_ms);
+        if (guess == BELIEF_UNJUDGED)
+            continue;
+
+        belief_append_record(&TEXT_CLEARED(line), &beliefs.items[i], guess, retro->language);
+        fputs("- ", retro->file);
+        markdown_write(retro->file, line, MARKDOWN_BLOCK);
+        putc('\n', retro->file);
+    }
+    beliefs_release(&beliefs);
+
+    belief_append_address(&TEXT_CLEARED(line), NULL);
+    putc('\n', retro->file);
+    retro_write_link(retro, line);
+    putc('\n', retro->file);
+}
+
+static void write_discussions(const struct retro *retro, const struct discussions *discussions,
+                              uint64_t meeting_ms)
 {
     for (uint32_t i = 0; i < discussions->count; i++) {
         const struct discussion *item = &discussions->items[i];
         retro_write_question(retro->file, item->question, item->askers);
+        if (item->is_beliefs) {
+            write_belief_verdicts(retro, meeting_ms);
+            continue;
+        }
         retro_write_block(
             retro->file, "",
             item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
@@ -150,7 +180,7 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
     put_head(retro, meeting, people, questions + discussions.count);
     for (uint32_t i = 0; i < count; i++)
         retro_lesson_write(retro, &pages[i]);
-    write_discussions(retro, &discussions);
+    write_discussions(retro, &discussions, meeting->started_ms);
     write_closing_takeaways(retro, pages, count);
     put_other_notes(retro, meeting);
     for (uint32_t i = 0; i < count; i++)

@@ -1,0 +1,64 @@
+/* Plans the common beliefs, and records their verdicts. See beliefs_item.h. */
+#include "lab/modes/meeting/beliefs_item.h"
+
+#include <string.h>
+
+#include "lab/modes/meeting/storage.h"
+
+bool beliefs_item_is_offered(const struct model *model)
+{
+    return beliefs_get_list(model)->count > 0;
+}
+
+void beliefs_item_toggle(struct model *model)
+{
+    struct agenda *plan = &meeting_of(model)->plan;
+    struct discussions *discussions = &plan->discussions;
+    uint32_t index = 0;
+    while (index < discussions->count && !discussions->items[index].is_beliefs)
+        index++;
+
+    struct discussion *item = &discussions->items[index];
+    if (index < discussions->count) {
+        memmove(item, item + 1, (--discussions->count - index) * sizeof *item);
+    } else if (plan->lesson_count + discussions->count < AGENDA_ROWS) {
+        *item = (struct discussion){.is_beliefs = true};
+        text_add(&TEXT(item->question), beliefs_title.in[model->language]);
+        discussions->count++;
+        /* Like the group's first question, they replace a plan that nobody has chosen. */
+        if (meeting_of(model)->is_proposal)
+            plan->lesson_count = 0;
+    } else {
+        model_tell(model, "%s",
+                   tr(model->language, "The agenda is full.", "모임이 가득 찼습니다."));
+        return;
+    }
+
+    meeting_of(model)->is_proposal = false;
+    store_plan(model);
+}
+
+uint32_t discussions_count_minutes(const struct discussions *discussions, uint32_t first)
+{
+    uint32_t minutes = 0;
+    for (uint32_t i = first; i < discussions->count; i++) {
+        if (discussions->items[i].is_beliefs)
+            minutes += BELIEFS_MINUTES;
+        else
+            minutes += DISCUSSION_MINUTES;
+    }
+    return minutes;
+}
+
+void beliefs_item_append_verdicts(struct text *to, const struct model *model)
+{
+    const struct beliefs *list = beliefs_get_list(model);
+    const enum belief_verdict *guesses =
+        beliefs_get_guesses(model, meeting_of(model)->summarized_ms);
+    for (int i = 0; i < list->count; i++) {
+        if (guesses[i] == BELIEF_UNJUDGED)
+            continue;
+        belief_append_record(to, &list->items[i], guesses[i], model->language);
+        text_add_char(to, '\n');
+    }
+}
