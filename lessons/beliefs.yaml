@@ -64,22 +64,22 @@
 
 - id: polling
   verdict: partly
-  run: "#explore=taxi&step=tradeoffs"
+  run: "#explore=taxi,question=cost&step=tradeoffs"
   figures:
     ws-delay: "ws:delay"
     poll-delay: "poll:delay"
-    ws-memory: "ws:memory"
-    poll-memory: "poll:memory"
-    ws-traffic: "ws:traffic"
-    poll-traffic: "poll:traffic"
-  expect: ["ws-delay < poll-delay", "ws-memory > poll-memory", "ws-traffic < poll-traffic"]
+    ws-host: "ws:host"
+    poll-host: "poll:host"
+    ws-total: "ws:total"
+    poll-total: "poll:total"
+  expect: ["ws-delay < poll-delay", "ws-host > poll-host", "ws-total < poll-total"]
   en:
     claim: "A WebSocket is faster than polling, but it costs more."
-    reason: "A WebSocket delivers an update in {ws-delay}, whereas polling (asking the server every 3 s) takes {poll-delay} on average. It needs more memory per user, {ws-memory} instead of {poll-memory}, but it is not always more expensive, because it sends {ws-traffic} where polling sends {poll-traffic}."
+    reason: "A WebSocket delivers an update in {ws-delay} and needs a server with more memory, whereas polling (asking the server every 3 s) takes {poll-delay} on average. But polling sends more data, so if you pay for traffic, 5,000 users cost {poll-total} a month with polling, and only {ws-total} with a WebSocket."
     words: "WebSocket is expensive, polling is cheaper"
   ko:
     claim: "웹소켓은 폴링보다 빠르지만 비용이 더 든다."
-    reason: "웹소켓은 새 값을 {ws-delay} 만에 전달하지만, 3초마다 서버에 묻는 폴링은 평균 {poll-delay}가 걸립니다. 웹소켓은 사용자당 메모리가 {poll-memory}에서 {ws-memory}로 늘어나는 대신 트래픽이 {poll-traffic}에서 {ws-traffic}로 줄어들므로, 항상 더 비싼 것은 아닙니다."
+    reason: "3초마다 서버에 묻는 폴링은 새 값을 받기까지 평균 {poll-delay}가 걸리고, 웹소켓은 {ws-delay}면 되지만 메모리가 더 큰 서버가 필요합니다. 하지만 폴링은 데이터를 더 많이 보내므로, 트래픽 요금까지 내면 사용자 5,000명의 월 비용은 폴링이 {poll-total}, 웹소켓이 {ws-total}입니다."
     words: "웹소켓은 비싸다, 폴링이 더 싸다"
 
 - id: memory
@@ -118,15 +118,15 @@
 - id: gc
   verdict: "false"
   run: "#explore=websocket,question=gc&step=tradeoffs"
-  figures: {live: "default:live", usual: "default:paused", small: "300m:paused"}
-  expect: ["live < 350MiB", "usual < 3%", "small > 10%"]
+  figures: {live: "default:share", usual: "default:paused", small: "270m:paused"}
+  expect: ["live < 35%", "usual < 1%", "small > 8%"]
   en:
     claim: "Garbage collection (GC) is what limits a 4 GB Spring server to about 2,000 WebSockets."
-    reason: "GC becomes expensive when the heap, the memory for Java objects, is nearly full, and 2,000 users take only {live} of the default 1 GiB. The belief holds only for a small heap: with 300 MiB, GC pauses the same server for {small} of the time."
+    reason: "GC becomes expensive when the heap, the memory for Java objects, is nearly full, and 2,000 users take only {live} of the default 1 GiB. The belief holds only for a small heap: with 270 MiB, GC pauses the same server for {small} of the time."
     words: "GC overhead, garbage collection limits connections"
   ko:
     claim: "4 GB Spring 서버의 웹소켓이 2,000개 정도로 제한되는 것은 가비지 컬렉션(GC) 때문이다."
-    reason: "GC는 Java 객체를 담는 메모리인 힙이 거의 찼을 때 부담이 커지는데, 2,000명은 기본 힙 1 GiB 중 {live}만 차지합니다. 힙이 작을 때만 맞는 말이어서, 힙이 300 MiB이면 같은 서버가 전체 시간의 {small}를 GC로 멈춥니다."
+    reason: "GC는 Java 객체를 담는 메모리인 힙이 거의 찼을 때 부담이 커지는데, 2,000명은 기본 힙 1 GiB의 {live}만 차지합니다. 힙이 작을 때만 맞는 말이어서, 힙이 270 MiB이면 같은 서버가 전체 시간의 {small}를 GC로 멈춥니다."
     words: "GC 오버헤드, GC 때문에 커넥션 제한"
 
 - id: blocking

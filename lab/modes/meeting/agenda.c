@@ -298,6 +298,15 @@ static void remove_last_discussion(struct model *model)
     store_plan(model);
 }
 
+static const char *get_remove_key_label(const struct model *model, uint32_t max_scroll)
+{
+    const struct discussions *discussions = &meeting_of(model)->plan.discussions;
+    (void)max_scroll;
+    if (discussions->count && discussions->items[discussions->count - 1].is_beliefs)
+        return tr(model->language, "remove the beliefs", "통념 빼기");
+    return NULL;
+}
+
 static void open_question_field(struct model *model)
 {
     field_clear(&model->field);
@@ -389,7 +398,8 @@ static const struct action planning_keys[] = {
      ON_LINE,
      {"remove a discussion", "토론 빼기"},
      .call = remove_last_discussion,
-     .here = has_discussions},
+     .here = has_discussions,
+     .says = get_remove_key_label},
     {"t",
      IF_ROOM,
      {"add the tours", "실험과 해설 넣기"},

@@ -58,6 +58,7 @@ void beliefs_item_append_verdicts(struct text *to, const struct model *model)
     for (int i = 0; i < list->count; i++) {
         if (guesses[i] == BELIEF_UNJUDGED)
             continue;
+        text_add(to, "- ");
         belief_append_record(to, &list->items[i], guesses[i], model->language);
         text_add_char(to, '\n');
     }

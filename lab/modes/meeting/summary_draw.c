@@ -5,7 +5,7 @@
 
 #include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
-#include "lab/modes/meeting/beliefs_item.h"
+#include "lab/modes/beliefs/screen.h"
 #include "lab/modes/meeting/summary/retro.h"
 #include "lab/modes/meeting/pending_conclusions.h"
 #include "lab/modes/lesson/steps/close_guesses.h"
@@ -316,16 +316,31 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
     return row - top + draw_takeaways(model, canvas, row, record->takeaways);
 }
 
+static int draw_belief_verdicts(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct beliefs *list = beliefs_get_list(model);
+    const enum belief_verdict *guesses =
+        beliefs_get_guesses(model, meeting_of(model)->summarized_ms);
+    int row = area.row + 1;
+    ui_heading(canvas, area.row, 0, canvas->columns, beliefs_title.in[model->language], NULL);
+    for (int i = 0; i < list->count; i++) {
+        if (guesses[i] == BELIEF_UNJUDGED)
+            continue;
+
+        char line[CONCLUSION_LINE_BYTES] = "";
+        belief_append_record(&TEXT(line), &list->items[i], guesses[i], model->language);
+        ui_text(canvas, row, area.column, 0, STYLE_MUTED, "-");
+        row += add_text(canvas, area, row, 2, STYLE_TEXT, line);
+    }
+    return row - area.row;
+}
+
 static int draw_discussion(const struct model *model, struct canvas *canvas, int top,
                            const struct discussion *discussion)
 {
     const struct rect area = {top, 2, 0, canvas->columns - 2};
-    if (discussion->is_beliefs) {
-        char verdicts[BELIEFS_ITEM_TEXT_BYTES] = "";
-        beliefs_item_append_verdicts(&TEXT(verdicts), model);
-        ui_heading(canvas, top, 0, canvas->columns, beliefs_title.in[model->language], NULL);
-        return 1 + add_text(canvas, area, top + 1, 0, STYLE_TEXT, verdicts);
-    }
+    if (discussion->is_beliefs)
+        return draw_belief_verdicts(model, canvas, area);
 
     ui_heading(canvas, top, 0, canvas->columns, tr(model->language, "Discussion", "토론"), NULL);
     int row =

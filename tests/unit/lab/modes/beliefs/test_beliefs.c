@@ -1,0 +1,206 @@
+/* Plays the common beliefs alone, in a meeting and on a phone. Only the quick runs are computed. */
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+#include "tests/unit/fixtures/phone_fixture.h"
+
+#include "lab/main/page_bridge.h"
+#include "lab/modes/beliefs/state.h"
+#include "lab/modes/home/other_rows.h"
+
+#define STATELESS "#list=beliefs&step=stateless"
+
+#define WITH_FOLDER(test) cmocka_unit_test_setup_teardown(test, make_folder, remove_folder)
+
+static int make_folder(void **state)
+{
+    static struct where folder;
+    folder = place_make();
+    *state = &folder;
+    return 0;
+}
+
+static int remove_folder(void **state)
+{
+    place_remove(*state);
+    return 0;
+}
+
+static void assert_address(struct lab *lab, const char *expected)
+{
+    char address[LINE_BYTES] = "";
+    assert_true(location_address_add(&TEXT(address), &lab->model));
+    assert_string_equal(address, expected);
+}
+
+static void submit_guess(struct lab *lab, const char *digit)
+{
+    type(lab, digit);
+    press(lab, KEY_CODE_ENTER);
+    assert_true(beliefs_shows_verdict(&lab->model));
+}
+
+static void a_verdict_waits_for_a_guess_and_for_its_figures(void **unused)
+{
+    (void)unused;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    location_go(&lab->model, STATELESS);
+    type(lab, "w1");
+    assert_shows(lab, "HTTP is stateless");
+    assert_false(beliefs_shows_verdict(&lab->model));
+
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Your guess: True");
+    assert_shows(lab, "Answer: False");
+    assert_shows(lab, "Simulating...");
+    assert_hides(lab, "Stateless means");
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "701 ms");
+
+    /* The next belief has been computed meanwhile. */
+    press(lab, KEY_CODE_ENTER);
+    submit_guess(lab, "3");
+    assert_shows(lab, "You guessed right");
+    assert_shows(lab, "701 ms");
+    close_lab(lab);
+}
+
+static void escape_and_back_return_from_the_run(void **unused)
+{
+    (void)unused;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    location_go(&lab->model, STATELESS);
+    submit_guess(lab, "3");
+    type(lab, "w");
+    assert_true(explore_is_shown(&lab->model));
+    press(lab, KEY_CODE_ESCAPE);
+    assert_address(lab, STATELESS);
+    assert_shows(lab, "You guessed right");
+
+    type(lab, "w");
+    location_go(&lab->model, STATELESS);
+    press(lab, KEY_CODE_ESCAPE);
+    assert_address(lab, "#list=beliefs");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
+    close_lab(lab);
+}
+
+static void home_resumes_after_a_restart_and_the_end_leads_to_the_path(void **state)
+{
+    struct lab *lab = start_with_progress(*state, LANGUAGE_EN);
+    home_select(&lab->model, HOME_BELIEFS);
+    press(lab, KEY_CODE_ENTER);
+    submit_guess(lab, "1");
+    kill_lab(lab);
+
+    lab = start_with_progress(*state, LANGUAGE_EN);
+    home_select(&lab->model, HOME_BELIEFS);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "2 of 14");
+    while (beliefs_get_shown(&lab->model)) {
+        submit_guess(lab, "1");
+        press(lab, KEY_CODE_ENTER);
+    }
+    assert_shows(lab, "14 of 14, and got 4 right");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+    assert_true(explore_is_shown(&lab->model));
+
+    location_go(&lab->model, "#list=beliefs");
+    type(lab, "R");
+    assert_shows(lab, "1 of 14");
+    assert_int_equal(beliefs_count_guesses(&lab->model, 0), 0);
+    kill_lab(lab);
+}
+
+static void a_finger_can_guess_and_watch(void **unused)
+{
+    (void)unused;
+    struct lab *lab = page_open(LANGUAGE_KO, 40, 28);
+    location_go(&lab->model, "#list=beliefs");
+    page_assert_nothing_cut(lab);
+    tap(lab, choice_list_make_spot(1));
+    assert_target(lab, spot_key("Esc"));
+    tap(lab, choice_list_make_spot(2));
+    tap(lab, spot_key("Enter"));
+    assert_true(beliefs_shows_verdict(&lab->model));
+    assert_target(lab, spot_key("w"));
+    assert_target(lab, spot_key("Enter"));
+    close_lab(lab);
+}
+
+static void a_meeting_keeps_its_own_guesses_and_records_the_verdicts(void **state)
+{
+    struct lab *lab = start_with_progress(*state, LANGUAGE_EN);
+    type(lab, "gv");
+    assert_shows(lab, "1 question in 10 min");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "The group's guess");
+    submit_guess(lab, "3");
+    type(lab, "w");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_true(beliefs_are_shown_in_meeting(&lab->model));
+    assert_shows(lab, "Answer: True");
+    assert_int_equal(beliefs_count_guesses(&lab->model, 0), 0);
+    kill_lab(lab);
+
+    lab = resume_meeting(*state);
+    assert_shows(lab, "2 of 14");
+    submit_guess(lab, "3");
+    press(lab, KEY_CODE_ESCAPE);
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, &summary_screen);
+    kill_lab(lab);
+
+    lab = start_with_progress(*state, LANGUAGE_EN);
+    type(lab, "gr");
+    assert_shows(lab, "True: Redis can lose its data");
+    assert_shows(lab, "False: Redis takes a snapshot");
+    assert_hides(lab, "Frequent snapshots");
+    assert_fits_everywhere(lab);
+
+    type(lab, "y");
+    assert_contains(host.copied, "together. (Our guess: False)\n");
+    type(lab, "Y");
+    assert_contains(host.copied, "together. (Our guess: False)\n");
+
+    char markdown[ANSWER_BYTES];
+    assert_int_equal(place_outage(*state, "retro", markdown, sizeof markdown), 0);
+    assert_contains(markdown, "together. (Our guess: False)\n- False: Redis takes");
+    kill_lab(lab);
+}
+
+static void a_run_does_not_cost_a_meeting_its_takeaways(void **state)
+{
+    struct lab *lab = start_with_progress(*state, LANGUAGE_EN);
+    plan_lessons(lab, "08-keep-alive");
+    meeting_of(&lab->model)->is_proposal = false;
+    type(lab, "v");
+    press(lab, KEY_CODE_ENTER);
+    skip_tour(lab);
+    guess_of_three(lab, "1", "1", "1");
+    go_on_to(lab, &beliefs_screen);
+    submit_guess(lab, "1");
+    type(lab, "w");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_true(beliefs_shows_verdict(&lab->model) && beliefs_are_shown_in_meeting(&lab->model));
+
+    press(lab, KEY_CODE_ESCAPE);
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, &takeaway_screen);
+    kill_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_verdict_waits_for_a_guess_and_for_its_figures),
+        cmocka_unit_test(escape_and_back_return_from_the_run),
+        WITH_FOLDER(home_resumes_after_a_restart_and_the_end_leads_to_the_path),
+        cmocka_unit_test(a_finger_can_guess_and_watch),
+        WITH_FOLDER(a_meeting_keeps_its_own_guesses_and_records_the_verdicts),
+        WITH_FOLDER(a_run_does_not_cost_a_meeting_its_takeaways)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
