@@ -279,13 +279,28 @@ static bool read_tradeoffs_see(struct experiment_loader *loader, struct tradeoff
            loader_fail_at_last_word(loader);
 }
 
-static bool advice_has_code(const struct advice *advice, const char *code)
+static bool advice_has_own_code(const struct advice *advice, const char *code)
 {
     for (int i = 0; i < advice->count; i++)
         if (strstr(advice->steps[i].code[LANGUAGE_EN], code) ||
             strstr(advice->steps[i].place[LANGUAGE_EN], code))
             return true;
     return false;
+}
+
+/* The blocks to which a `see` line leads count too. */
+static bool advice_has_code(const struct advice *advice, const char *code)
+{
+    bool has_code = advice_has_own_code(advice, code);
+    for (int i = 0; !has_code && i < advice->count; i++) {
+        struct advice linked = {0};
+        if (!advice->steps[i].targets[0])
+            continue;
+        has_code = advice_add_blocks(&linked, advice->steps[i].targets, &(struct error){0}) &&
+                   advice_has_own_code(&linked, code);
+        advice_release(&linked);
+    }
+    return has_code;
 }
 
 /* A highlight must quote a block, so that the screen shows only settings that have been tested. */
