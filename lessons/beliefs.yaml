@@ -144,7 +144,7 @@
     words: "blocking I/O, non-blocking holds more, thread per connection"
   ko:
     claim: "블로킹 I/O가 커넥션 수를 제한하므로 논블로킹으로 바꾸면 더 많은 사용자를 받을 수 있다."
-    reason: "메시지마다 외부 API를 기다린다면 Tomcat은 활성 사용자 {tomcat-api}명에서 스레드가 바닥나지만, 스레드 없이 기다리는 논블로킹 WebFlux의 한계는 {webflux-api}입니다. 하지만 DB를 기다린다면 둘 다 DB 커넥션이 10개뿐이어서, WebFlux도 Tomcat처럼 {webflux-db}명이 한계입니다."
+    reason: "메시지마다 외부 API를 기다린다면 Tomcat은 활성 사용자 {tomcat-api}명에서 스레드가 바닥나지만, 스레드 없이 기다리는 논블로킹 WebFlux가 처리하는 사용자 수는 {webflux-api}입니다. 하지만 DB를 기다린다면 둘 다 DB 커넥션이 10개뿐이어서, WebFlux도 Tomcat처럼 {webflux-db}명이 한계입니다."
     words: "블로킹 I/O, 논블로킹이면 더 많이, 커넥션당 스레드"
 
 - id: handshake

@@ -42,7 +42,7 @@ static const char *beliefs_get_plain_hint(const struct model *model)
         return tr(model->language, "Type a number, or press Enter to continue",
                   "번호를 입력하거나, 계속하려면 Enter를 누르세요");
     if (beliefs_shows_verdict(model))
-        return tr(model->language, "Enter continues; w prints the run, and list the beliefs",
+        return tr(model->language, "Enter continues; w prints the run; list prints the beliefs",
                   "계속하려면 Enter를, 실행 결과는 w를, 목록은 list를 입력하세요");
     return tr(model->language, "Type 1, 2 or 3; list prints the beliefs",
               "1, 2, 3 중 하나를 입력하세요. 목록은 list입니다");
