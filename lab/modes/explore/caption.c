@@ -57,6 +57,7 @@ static bool fill_caption(struct explore_caption *caption, struct caption_source 
                  expand_caption_placeholder, &source);
     lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
                  expand_caption_placeholder, &source);
+    caption->source = text;
     return !source.is_figure_missing;
 }
 
@@ -217,7 +218,20 @@ static const char *describe_end_of_run(const struct explore *explore, enum langu
     return NULL;
 }
 
-void explore_make_caption(struct explore_caption *caption, const struct model *model)
+static void make_run_caption(struct explore_caption *caption, const struct model *model,
+                             struct caption_source source)
+{
+    const struct explore *explore = source.explore;
+    const bool is_result =
+        has_result_caption(explore, source.row) && make_result_caption(caption, model, source);
+    if (!is_result)
+        explore_make_running_caption(caption, model);
+
+    caption->is_transient = source.row->is_live && (!is_result || !caption->source ||
+                                                    player_awaits_result(&explore->player));
+}
+
+void explore_make_frame_caption(struct explore_caption *caption, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     enum language language = model->language;
@@ -248,14 +262,15 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
             return;
         stop = find_described_stop(explore, row);
         source.tab = stop ? stop->tab : EXPERIMENT_NONE;
-        if (!(stop && fill_caption(caption, source, &stop->text)) &&
-            !(has_result_caption(explore, row) && make_result_caption(caption, model, source)))
-            explore_make_running_caption(caption, model);
+        if (!stop || !fill_caption(caption, source, &stop->text))
+            make_run_caption(caption, model, source);
         if (stop && story_is_at_decision(explore) &&
             stop == explore->tour->responses[explore->tour->recommended])
             fixes_mark_best_caption(caption, language);
-        if (describe_end_of_run(explore, language))
+        if (describe_end_of_run(explore, language)) {
             text_add(&TEXT_CLEARED(caption->detail), describe_end_of_run(explore, language));
+            caption->is_transient = false;
+        }
     } else if (stop && !stop->text.quotes_metrics && explore_stop_is_immediate(explore, stop)) {
         fill_caption(caption, source, &stop->text);
     } else {

@@ -9,6 +9,7 @@
 #include "lab/base/paths/address.h"
 #include "lab/course/experiment/build_race.h"
 #include "lab/course/path/path.h"
+#include "lab/modes/explore/live/caption_hold.h"
 #include "lab/modes/explore/live/player.h"
 #include "lab/modes/explore/rows.h"
 #include "lab/tui/ui/controls.h"
@@ -81,6 +82,22 @@ struct tradeoffs_view {
     struct path_link next; /* It has no labels unless the answer leads to the learning path. */
 };
 
+struct explore_caption {
+    char headline[EXPLORE_TEXT_BYTES], detail[EXPLORE_TEXT_BYTES];
+    const struct experiment_text *source; /* It is NULL if the caption is generated. */
+    bool is_pending;                      /* There is nothing to describe yet. */
+    bool is_transient;                    /* A later frame may have another caption. */
+};
+
+struct running_caption {
+    struct caption_hold hold;
+    struct explore_caption caption;
+    bool is_active;
+    /* The hold starts again when either of these changes. */
+    uint32_t cut_count;
+    enum language language;
+};
+
 struct explore {
     struct experiment *experiment; /* NULL while Explore is closed. */
     const struct explore_host *host;
@@ -110,6 +127,7 @@ struct explore {
     } parent_view;
     struct explore_rows rows;
     struct player player;
+    struct running_caption running;
     struct stepper *stepper; /* If the experiment has one, it replaces the rows and the player. */
 };
 
@@ -253,13 +271,13 @@ void explore_toggle_pause(struct model *model);
 bool explore_stop_is_immediate(const struct explore *explore, const struct experiment_stop *stop);
 bool explore_awaits_result(const struct explore *explore);
 
-/* --- Text (caption.c, text.c) ----------------------------------------------------------------- */
+/* --- Text (caption.c, running_caption.c, text.c)----------------------------------------------- */
 
-struct explore_caption {
-    char headline[EXPLORE_TEXT_BYTES], detail[EXPLORE_TEXT_BYTES];
-    bool is_pending; /* There is nothing to describe yet. */
-};
+/* Makes the caption that the screen shows. While the clock runs, it may be an earlier frame's. */
 void explore_make_caption(struct explore_caption *caption, const struct model *model);
+/* Call this after each frame of the player. */
+void explore_update_running_caption(struct model *model);
+void explore_make_frame_caption(struct explore_caption *caption, const struct model *model);
 /* Describes what is happening in the player's frame, even if its result is known. */
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model);
 /* Fills in the selected row's figures, and returns false if one of them is missing. */

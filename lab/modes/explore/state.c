@@ -478,8 +478,9 @@ static bool run_simulation_slice(struct model *model)
     if (!plays_first && explore_rows_run_slice(&explore->rows)) {
         explore_update_clip_length(explore);
         model->redraw |= !explore_rows_are_pending(&explore->rows);
-    } else {
-        model->redraw |= player_simulate_slice(&explore->player);
+    } else if (player_simulate_slice(&explore->player)) {
+        explore_update_running_caption(model);
+        model->redraw = true;
     }
     story_open_due_choice(model);
     return player_has_work(&explore->player) || explore_rows_are_pending(&explore->rows);

@@ -7,8 +7,8 @@ static const struct {
 } fix_verdict_texts[] = {
     [FIX_ABSENT] = {{{"", ""}}, {{"", ""}}},
     [FIX_PENDING] = {{{"...", "..."}},
-                     {{"\"{0}\" runs beside the other responses for {1} s.",
-                       "\"{0}\"의 결과를 다른 대응과 함께 {1}초 동안 지켜봅니다."}}},
+                     {{"Watch whether \"{0}\" fixes the problem within {1} s.",
+                       "\"{0}\" 대응으로 {1}초 안에 문제가 해결되는지 지켜보세요."}}},
     [FIX_SKIPPED] = {{{"skipped", "미적용"}},
                      {{"\"{0}\" does not apply to the system in this state.",
                        "시스템이 이 상태일 때는 \"{0}\" 대응을 적용할 수 없습니다."}}},
@@ -84,9 +84,13 @@ void fixes_append_result(struct text *to, const struct experiment *experiment,
         [FIX_RELAPSED] = {{{" failed again", " 재발"}}, {{"", " 재발"}}},
         [FIX_UNPROVEN] = {{{" too late", " 너무 늦음"}}, {{" late", " 늦음"}}}};
     static const struct words untimed[2] = {{{" fixed", " 해결"}}, {{"", ""}}};
+    /* The cost is the row's red figure, which matters more than the time to recover. */
+    static const struct words costly[2] = {{{" at a cost", " 부작용 있음"}}, {{"", ""}}};
     const struct words *form = forms[result->fix.verdict];
     if (is_fixed_without_time(experiment, result))
         form = untimed;
+    if (result->fix.verdict == FIX_WORKED && fixes_has_red_cost(experiment, result))
+        form = costly;
 
     const char *mark = fixes_get_verdict_mark(experiment, result);
     char words[2][EXPLORE_LABEL_BYTES] = {"", ""};
@@ -190,9 +194,6 @@ bool fixes_make_caption(struct explore_caption *caption, const struct model *mod
             return true;
         }
         append_fix_costs(&TEXT_CLEARED(caption->detail), explore, language);
-    } else if (row->is_live) {
-        explore_make_running_caption(caption, model);
-        text_add(&TEXT_CLEARED(caption->detail), caption->headline);
     }
     char label[EXPLORE_LABEL_BYTES] = "";
     explore_append_row_label(&TEXT(label), explore, fixes_get_selected_response(explore), language);

@@ -93,14 +93,22 @@ static bool is_outcome_pending(const struct player *player)
            (!row->shown_outcome.is_concluded || player->pause_ns != TIME_NEVER);
 }
 
+static uint64_t compute_unread_ns(const struct player_pace *pace)
+{
+    return pace->caption_read_ns - min_u64(pace->caption_read_ns, pace->played_ns);
+}
+
 bool player_holds_phase(const struct player *player)
 {
     const struct live_row *row = player->rows[0];
-    if (!player->is_playing || player->is_seeking || player->is_clip ||
-        player->shown_ns < player->pace.sweep_to_ns)
+    if (!player->is_playing || player->is_seeking || !is_outcome_pending(player) ||
+        row->shown.plan.fault_count != row->run.next_fault)
         return false;
-    return is_outcome_pending(player) && row->shown.plan.fault_count == row->run.next_fault &&
-           row->outcome.phase_number != row->shown_outcome.phase_number &&
+
+    const bool ends_phase = row->outcome.phase_number != row->shown_outcome.phase_number;
+    if (compute_unread_ns(&player->pace))
+        return ends_phase || row->reached_ns >= player->pause_ns;
+    return ends_phase && !player->is_clip && player->shown_ns >= player->pace.sweep_to_ns &&
            player->pace.phase_ns < PHASE_NS && player->pace.outcome_ns < LAST_HOLD_NS;
 }
 
@@ -138,6 +146,7 @@ static double choose_outcome_speed(const struct player *player)
     uint64_t left_ns = compute_time_left_ns(RESULT_NS, pace->outcome_ns);
     if (outcome->has_recovered || outcome->is_concluded)
         left_ns = min_u64(left_ns, compute_time_left_ns(RECOVERED_RESULT_NS, pace->phase_ns));
+    left_ns = max_u64(left_ns, compute_unread_ns(pace));
     double required_speed = ((double)end_ns - (double)player->clock_ns) / (double)left_ns;
     if (required_speed < MIN_FAST_SPEED && !is_slow_motion(player))
         required_speed = MIN_FAST_SPEED;
@@ -147,10 +156,21 @@ static double choose_outcome_speed(const struct player *player)
     return required_speed > pace->speed ? required_speed : pace->speed;
 }
 
+/* A clip slows down, so that it does not end before its caption has been read. */
+static double choose_clip_speed(const struct player *player)
+{
+    const double speed = (double)player->clip_ns / (double)CLIP_NS;
+    const double left_ns = (double)player->clip_ns - (double)player->clock_ns;
+    const double unread_ns = (double)compute_unread_ns(&player->pace);
+    if (left_ns > 0 && left_ns < speed * unread_ns)
+        return left_ns / unread_ns;
+    return speed;
+}
+
 static double choose_clock_speed(const struct player *player)
 {
     if (player->is_clip)
-        return (double)player->clip_ns / (double)CLIP_NS;
+        return choose_clip_speed(player);
     if (player->clock_ns < player->pace.sweep_to_ns && player->pace.sweep_speed >= 1)
         return round_speed_up(player->pace.sweep_speed);
     return is_outcome_pending(player) ? choose_outcome_speed(player) : get_usual_speed(player);

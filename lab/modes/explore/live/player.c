@@ -110,7 +110,8 @@ static void begin_jump(struct player *player, uint64_t time_ns)
 {
     player->clock_ns = min_u64(time_ns, player_get_end_ns(player));
     player->is_frame_due = player->is_seeking = true;
-    player->pace.step_ns = 0;
+    player->pace.step_ns = player->pace.caption_read_ns = 0;
+    player->cut_count++;
     for (int i = 0; i < player->row_count; i++)
         player->rows[i]->due_ns = TIME_NEVER;
 }
@@ -185,6 +186,11 @@ bool player_has_ended(const struct player *player)
 
 void player_play(struct player *player, uint64_t pause_ns)
 {
+    /* A paused screen shows its own frame's caption, so an earlier one must not return. */
+    if (!player->is_playing) {
+        player->pace.caption_read_ns = 0;
+        player->cut_count++;
+    }
     player->pause_ns = pause_ns;
     player->is_playing = true;
     player->is_auto_paused = false;
@@ -276,8 +282,10 @@ static bool shorten_run_if_out_of_memory(struct player *player, const struct liv
 static void show_selected_row(struct player *player)
 {
     struct live_row *row = player->rows[0];
-    if (row->run.next_fault != row->shown.plan.fault_count)
+    if (row->run.next_fault != row->shown.plan.fault_count) {
         player->pace.outcome_ns = 0;
+        player->cut_count++;
+    }
     if (row->outcome.phase_number != row->shown_outcome.phase_number)
         player->pace.phase_ns = 0;
     live_row_publish(row);

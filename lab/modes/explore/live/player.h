@@ -25,9 +25,10 @@ struct available_actions {
 struct player_pace {
     /* Wall-clock time: in total, since the latest fault, in this phase and in this step. */
     uint64_t played_ns, outcome_ns, phase_ns, step_ns;
-    uint64_t carry_ns;    /* Simulated time that was too short for a step. */
-    uint64_t max_step_ns; /* It limits the steps of a heavy system, and is 0 for a light one. */
-    uint64_t sweep_to_ns; /* Up to here the clock runs at `sweep_speed`. */
+    uint64_t caption_read_ns; /* The `played_ns` at which the caption will have been read. */
+    uint64_t carry_ns;        /* Simulated time that was too short for a step. */
+    uint64_t max_step_ns;     /* It limits the steps of a heavy system, and is 0 for a light one. */
+    uint64_t sweep_to_ns;     /* Up to here the clock runs at `sweep_speed`. */
     double sweep_speed, speed; /* Multiples of real time. */
 };
 
@@ -48,6 +49,7 @@ struct player {
     bool is_seeking, is_skipping; /* The step is a jump, which may end at the result. */
     bool is_auto_paused;
     struct player_pace pace;
+    uint32_t cut_count; /* It grows with each jump and fault, which outdate the caption. */
 
     uint64_t shown_ns;
     const struct trial_snapshot *snapshot; /* NULL before the first frame. */
@@ -85,7 +87,8 @@ bool player_has_ended(const struct player *player);
 bool player_advance_clock(struct player *player, uint64_t elapsed_ns);
 /* Makes the clock reach this time within about a second. */
 void player_sweep_to(struct player *player, uint64_t time_ns);
-/* Returns whether the next frame has to wait, so that the learner can read the present phase. */
+/* Returns whether the next frame has to wait, so that the learner can see the present phase and
+ * read its caption. */
 bool player_holds_phase(const struct player *player);
 /* Returns the time of the first fault that still matters, or else the end of the warm-up. */
 uint64_t player_find_story_start_ns(const struct player *player);

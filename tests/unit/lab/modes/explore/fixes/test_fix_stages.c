@@ -147,8 +147,7 @@ static void the_responses_are_compared_and_one_is_kept(void **state)
     int values[EXPERIMENT_VALUES] = {0};
     tiny_open(FIXABLE_SHOP, .compared = "fixes");
     tiny_press("1 Enter Up");
-    assert_has(tiny_caption(),
-               "\"Do nothing\" runs beside the other responses for 2 s. | Redis is down.");
+    assert_has(tiny_caption(), "Watch whether \"Do nothing\" fixes the problem within 2 s.");
     skip_to_result();
     assert_caption("After \"Do nothing\", the service has not recovered in 2 s.");
     press_button("Show the best fix");

@@ -45,7 +45,7 @@ static void play_story(void **name)
     press_main_button(lab, "Skip to the result");
     press_main_button(lab, "Fix it now");
     assert_shows(lab, "select a fix");
-    assert_false(shows(lab, "✓ back in") || shows(lab, "! back in"));
+    assert_false(shows(lab, "✓ back in") || shows(lab, "! at a cost"));
     for (int i = 0; i < EXPERIMENT_RESPONSES; i++)
         press(lab, KEY_CODE_DOWN);
     press_main_button(lab, "Try this fix");
@@ -55,7 +55,7 @@ static void play_story(void **name)
         press_main_button(lab, "Show the best fix");
     assert_int_equal(fixes_get_selected_response(explore), fixes_get_trouble(explore)->recommended);
     /* Only everysec has a lasting cost. */
-    assert_shows(lab, strcmp(*name, "persistence") == 0 ? "! back in" : "✓ back in");
+    assert_shows(lab, strcmp(*name, "persistence") == 0 ? "! at a cost" : "✓ back in");
     assert_results_fit(lab);
     press_main_button(lab, "Keep this fix");
     assert_shows(lab, "+ - load");
