@@ -84,19 +84,19 @@ void fixes_append_result(struct text *to, const struct experiment *experiment,
         [FIX_RELAPSED] = {{{" failed again", " 재발"}}, {{"", " 재발"}}},
         [FIX_UNPROVEN] = {{{" too late", " 너무 늦음"}}, {{" late", " 늦음"}}}};
     static const struct words untimed[2] = {{{" fixed", " 해결"}}, {{"", ""}}};
-    /* The cost is the row's red figure, which matters more than the time to recover. */
-    static const struct words costly[2] = {{{" at a cost", " 부작용 있음"}}, {{"", ""}}};
     const struct words *form = forms[result->fix.verdict];
     if (is_fixed_without_time(experiment, result))
         form = untimed;
-    if (result->fix.verdict == FIX_WORKED && fixes_has_red_cost(experiment, result))
-        form = costly;
 
     const char *mark = fixes_get_verdict_mark(experiment, result);
     char words[2][EXPLORE_LABEL_BYTES] = {"", ""};
     for (int i = 0; i < 2; i++)
         TEXT_TEMPLATE(&TEXT(words[i]), form[i].in[language],
                       GROUPED(result->fix.recovery_ns / SECOND_NS));
+
+    /* The cost is the row's red figure, which matters more than the time to recover. */
+    if (result->fix.verdict == FIX_WORKED && fixes_has_red_cost(experiment, result))
+        text_add(&TEXT_CLEARED(words[0]), tr(language, " at a cost", " 부작용 있음"));
 
     text_printf(to, UI_STYLED("%s%s"), UI_LETTER(fixes_get_verdict_style(experiment, result)), mark,
                 UI_FIT(columns - ui_width(mark), words[0], words[1]));

@@ -7,15 +7,30 @@ _Static_assert(PLAYER_ROWS <= PANEL_RUNS && PLOT_CHARTS <= PANEL_CHARTS, "The pa
 
 /* --- Charts ----------------------------------------------------------------------------------- */
 
+static bool is_plotted_component_absent(const struct explore *explore,
+                                        const struct experiment_plot *plot)
+{
+    if (plot->probe == EXPERIMENT_NONE || !explore->player.snapshot)
+        return false;
+    const struct metric_name name = metric_name_of(explore->experiment->probes[plot->probe].metric);
+    return name.scope == OWNER_COMPONENT &&
+           !look_part(&explore->player.snapshot->current, name.owner);
+}
+
+/* The last matching line applies, but an earlier one stays until its component has been added. */
 static int find_plot_line(const struct explore *explore, enum plot_slot slot)
 {
     const struct experiment *experiment = explore->experiment;
-    for (int i = experiment->plot_count; i-- > 0;)
-        if (experiment->plots[i].slot == slot &&
+    int index = EXPERIMENT_NONE;
+    for (int i = 0; i < experiment->plot_count; i++) {
+        const struct experiment_plot *plot = &experiment->plots[i];
+        if (plot->slot == slot &&
             plan_meets_filter(experiment, &explore->position.plan, explore->position.tab,
-                              &experiment->plots[i].when))
-            return i;
-    return EXPERIMENT_NONE;
+                              &plot->when) &&
+            (index == EXPERIMENT_NONE || !is_plotted_component_absent(explore, plot)))
+            index = i;
+    }
+    return index;
 }
 
 bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,

@@ -286,6 +286,10 @@ static void show_selected_row(struct player *player)
         player->pace.outcome_ns = 0;
         player->cut_count++;
     }
+    /* The result of a free run appears at once, however many captions have preceded it. */
+    if (row->outcome.is_concluded && !row->shown_outcome.is_concluded &&
+        player->pause_ns == TIME_NEVER)
+        player->cut_count++;
     if (row->outcome.phase_number != row->shown_outcome.phase_number)
         player->pace.phase_ns = 0;
     live_row_publish(row);

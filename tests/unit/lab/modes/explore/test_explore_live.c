@@ -72,13 +72,13 @@ static bool was_drawn(const struct lab *lab, const char *text)
     return strstr(row, text) != NULL;
 }
 
-static void each_caption_can_be_read_and_the_result_comes_within_ten_seconds(void **state)
+static void each_caption_can_be_read_and_the_result_comes_within_twelve_seconds(void **state)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 80, 24);
     uint64_t silence_ns = 0, election_ns = 0, fast_ns = 0, total_ns = 0;
     (void)state;
     for (type(lab, "p"); !shows(lab, "Replaced after"); total_ns += FRAME_NS) {
-        assert_true(total_ns < 10 * SECOND_NS);
+        assert_true(total_ns < 12 * SECOND_NS);
         assert_true(was_drawn(lab, "Skip to the result"));
         silence_ns += was_drawn(lab, "Silence.") ? FRAME_NS : 0;
         election_ns += was_drawn(lab, "Election.") ? FRAME_NS : 0;
@@ -86,7 +86,7 @@ static void each_caption_can_be_read_and_the_result_comes_within_ten_seconds(voi
         page_wait(lab, FRAME_NS);
     }
     assert_true(silence_ns >= 3 * SECOND_NS && fast_ns > 0);
-    assert_true(election_ns == 0 || election_ns >= 3 * SECOND_NS);
+    assert_true(election_ns >= 3 * SECOND_NS);
     uint64_t result_ns = get_player(lab)->shown_ns;
     assert_in_range(result_ns, 32 * SECOND_NS, 39 * SECOND_NS);
     type(lab, "u");
@@ -365,7 +365,7 @@ static void text_output_shows_phases_and_metrics_at_any_time(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_caption_can_be_read_and_the_result_comes_within_ten_seconds),
+        cmocka_unit_test(each_caption_can_be_read_and_the_result_comes_within_twelve_seconds),
         cmocka_unit_test(a_starved_run_plays_slowly_with_all_its_rows),
         cmocka_unit_test(a_run_over_its_memory_limit_ends_early_with_a_message),
         cmocka_unit_test(an_outage_is_drawn_as_crosses_that_stop_at_the_playhead),

@@ -139,7 +139,7 @@ static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **st
     tiny_seek(5000);
     assert_caption("The crash lost 30 orders.");
     tiny_send_key("Enter");
-    assert_has(tiny_caption(), "Redis is down.");
+    assert_caption("Running...");
     tiny_seek(2000);
     assert_has(tiny_caption(), "Orders are succeeding");
     skip_to_result();

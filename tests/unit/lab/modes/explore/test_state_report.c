@@ -38,7 +38,7 @@ static struct world *play_keys(struct lab *lab, const char *keys, uint64_t now_m
     player_set_plans(&explore->player, explore->experiment, plan, 1, 0);
     player_seek(&explore->player, now_ms * MS_NS);
     finish_frame(lab);
-    explore_make_caption(&caption, &lab->model);
+    explore_make_frame_caption(&caption, &lab->model);
     return session_variant(explore->player.rows[0]->run.session, 0)->world;
 }
 

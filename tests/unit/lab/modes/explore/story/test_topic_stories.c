@@ -136,7 +136,7 @@ static void a_finger_reaches_the_takeaways_of_each_topic(void **state)
 static void three_presses_compare_no_persistence_rdb_and_the_aof(void **state)
 {
     (void)state;
-    static const char *const losses[] = {"all the data is lost", "2,119", "Only 119"};
+    static const char *const losses[] = {"all the data is lost", "2,119", "only 119"};
     struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
     for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
         press(lab, KEY_CODE_ENTER);
@@ -165,8 +165,8 @@ static void a_story_explains_its_surprising_figures(void **state)
         const char *link, *texts[5];
     } stories[] = {
         {"#explore=master-failure&step=try",
-         {"2 of 3 Sentinels up", "alerted a Sentinel early", "Total downtime",
-          "orders failed for about 13 s"}},
+         {"2 of 3 Sentinels up", "+ vote 1.0 s + app's switch 4.8 s", "made the app switch sooner",
+          "Total downtime", "orders failed for about 13 s"}},
         {"#explore=websocket&step=try&tour=story",
          {"60,000 users, but 8,000", "the restart emptied the queue", "need 5 threads on average"}},
         {"#explore=multiplexing&step=try", {"browsers open six"}},
