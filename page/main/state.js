@@ -23,7 +23,10 @@
 
 /**
  * @typedef {{text: string, note: string, good: boolean, tight: boolean, failure: boolean, estimated?: boolean, address: string}} TradeoffCell
- * @typedef {{name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
+ * @typedef {{label: string, text: string, value: number, estimated: boolean, tight: boolean, failure: boolean, reason: string,
+ *            highlights: {code: string, meaning: string}[], outcome: string}} ChartLimit
+ * @typedef {{users: number, legend: string, headings: string[], limits: ChartLimit[]}} LimitChart
+ * @typedef {{chart?: LimitChart, name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
  *            changed: string, definition?: string, cautions: string[], caveats: string[],
  *            fields: {label: string, text: string}[], columns: {label: string}[],
  *            options: {label: string, suits: string, cells: TradeoffCell[]}[]}} Tradeoffs

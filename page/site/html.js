@@ -129,21 +129,47 @@ function renderTradeoffCell({text, note, good, tight, failure, estimated, addres
 }
 
 /** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
-function renderTradeoffs({question, definition, answer, warning, conditions, fields, address, columns, options, cautions, caveats}, language) {
+function renderTradeoffsTable({columns, options}, language) {
   const words = WORDS[language];
-  const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
   // HTML needs no end tags for rows, cells and list items, and a long table is smaller without them.
   const rows = options.map(({label, suits, cells}) => `<tr><th scope="row">${escape(label)}<small>${escape(suits)}</small>` +
     `${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, language)).join('')}\n`);
-  return `<p class="question">${escape(question)}</p>
-${renderNote(definition)}<p>${escape(answer)}</p>
-<p class="note">${escape(conditions)}${fieldsLink}</p>
-<table class="tradeoffs">
+  return `<table class="tradeoffs">
 <thead><tr>${headings.join('')}</tr></thead>
 <tbody>
 ${rows.join('')}</tbody>
+</table>`;
+}
+
+/** @param {import('../main/state.js').LimitChart} chart */
+function renderLimitChart({users, legend, headings, limits}) {
+  const max = Math.max(users, ...limits.map(({value}) => value));
+  const rows = limits.map(({label, text, value, estimated, tight, failure, reason, highlights, outcome}) => {
+    const settings = highlights.map(({code, meaning}) => `<code>${escape(code)}</code> ${escape(meaning)} `).join('');
+    let figure = escape(estimated ? `~${text}` : text);
+    if (tight) figure = `<b>! ${figure}</b>`;
+    if (failure) figure = `<b class="failure">× ${figure}</b>`;
+    return `<tr><th scope="row">${escape(label)}<span class="bar" style="width:${Math.ceil(100 * value / max)}%"></span>` +
+      `<small>${escape(reason)} ${settings}${escape(outcome)}</small><td data-column="${escape(headings[1])}">${figure}\n`;
+  });
+  return `<table class="tradeoffs limits">
+<thead><tr><th scope="col">${escape(headings[0])}</th><th scope="col">${escape(headings[1])}</th></tr></thead>
+<tbody>
+${rows.join('')}</tbody>
 </table>
+<p class="note">${escape(legend)}</p>`;
+}
+
+/** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
+function renderTradeoffs(tradeoffs, language) {
+  const {question, definition, answer, warning, conditions, fields, address, chart, cautions, caveats} = tradeoffs;
+  const words = WORDS[language];
+  const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
+  return `<p class="question">${escape(question)}</p>
+${renderNote(definition)}<p>${escape(answer)}</p>
+<p class="note">${escape(conditions)}${fieldsLink}</p>
+${chart ? renderLimitChart(chart) : renderTradeoffsTable(tradeoffs, language)}
 ${warning && `<p class="warning">${escape(warning)}</p>\n`}<ul class="note">${[...cautions, ...caveats].map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
 }
 
@@ -159,7 +185,7 @@ export function renderExperimentPage({id, name, language, title, address: start,
   const stepsLink = `<p><a href="${linkToLab(main.address, language)}">${words.openSteps}</a></p>\n`;
   const sections = [
     [words.tryIt, `<ol class="tour">\n${items.join('')}</ol>\n<img src="${escape(image)}" width="1200" height="630" loading="lazy" alt="${words.screen}">`],
-    [words.mainAnswer, renderTradeoffs(main, language) + renderNote(words.tradeoffsLegend) + stepsLink, ' id="answer"'],
+    [words.mainAnswer, renderTradeoffs(main, language) + (main.chart ? '' : renderNote(words.tradeoffsLegend)) + stepsLink, ' id="answer"'],
     [words.takeaways, takeaways.length && `<ol>${takeaways.map(text => `<li>${escape(text)}</li>`).join('')}</ol>`],
     [words.topicLessons, related.length && renderList(related)],
     [words.otherAnswers, others.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')],

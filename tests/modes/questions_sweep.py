@@ -52,8 +52,18 @@ def check_bottleneck(option: str, cell: Json) -> Iterator[str]:
         yield f"nothing explains the {cell['column']} of {option}"
 
 
+def check_chart(answer: Json) -> Iterator[str]:
+    limits = answer["chart"]["limits"]
+    if limits[0]["value"] != get_cells(answer, "defaults")["limit"]["value"]:
+        yield "the lowest bar is not the limit of the defaults"
+    for lower, higher in zip(limits, limits[1:]):
+        if lower["value"] >= higher["value"] or not lower["highlights"]:
+            yield f"no setting raises the limit of {lower['value']} to {higher['value']}"
+
+
 def check_chat(answer: Json, numbers: Numbers) -> Iterator[str]:
     online = numbers["online"]
+    yield from check_chart(answer)
     for option in list_options(answer):
         load, limit = get_cells(answer, option).values()
         yield from check_bottleneck(option, load)

@@ -33,6 +33,9 @@ static const struct error_code TAKEAWAY_HAS_UNCHECKED_NUMBER[1] = {
          {"no cell of `is=` shows {0}; name its cell, or list it in `given=` if it is no result",
           "`is=`의 셀에 없는 수치입니다({0}). 셀을 지정하거나, 측정값이 아니면 `given=`에 "
           "적으세요"}}}};
+static const struct error_code TOUR_BAR_HAS_NO_LIMIT[1] = {
+    {.message = {{"the answer has no `tradeoffs chart` with a limit by {0}",
+                  "답변의 `tradeoffs chart`에 원인이 {0}인 한계가 없습니다"}}}};
 
 struct tour_check {
     const struct experiment *experiment;
@@ -324,6 +327,42 @@ static void check_tour_takeaway(struct tour_check *check, const struct tour_take
     }
 }
 
+/* --- Bars ------------------------------------------------------------------------------------- */
+
+static bool verify_tour_bar(struct tour_check *check, const struct tour_bar *bar,
+                            struct error *error)
+{
+    const struct experiment *root = experiment_get_root(check->experiment);
+    const char *cause = capacity_get_cause_name((enum capacity_cause)bar->cause);
+    if (!root->question_count)
+        return error_set(error, TOUR_BAR_HAS_NO_LIMIT, 0, cause);
+    const int question = tour_find_answer(check->experiment, check->tour);
+    const struct tradeoffs *table = questions_get_table(root, question);
+    if (!table->has_chart)
+        return error_set(error, TOUR_BAR_HAS_NO_LIMIT, 0, cause);
+
+    const struct experiment *owner = root->questions[question].included;
+    if (!owner)
+        owner = root;
+    const struct capacity_limits *limits =
+        &compute_tour_run(check, owner, table->chart.plan)->limits;
+    for (const struct capacity_limit *limit = limits->items; limit < limits->items + limits->count;
+         limit++)
+        if ((int)limit->cause == bar->cause)
+            return limit->users == bar->users ||
+                   error_set(error, TOUR_DISAGREES, 0, GROUPED(bar->users), GROUPED(limit->users));
+    return error_set(error, TOUR_BAR_HAS_NO_LIMIT, 0, cause);
+}
+
+static void check_tour_bar(struct tour_check *check, const struct tour_bar *bar)
+{
+    struct error error = {0};
+    if (bar->is_given || verify_tour_bar(check, bar, &error))
+        return;
+    error.line = bar->line;
+    check->handler(check->user, &error, NULL);
+}
+
 /* --- Guesses ---------------------------------------------------------------------------------- */
 
 static void check_guess_detour(struct tour_check *check, const struct tour_choice *choice)
@@ -390,6 +429,8 @@ void tour_check_figures(const struct experiment *experiment, const struct experi
         check_stop_agreements(&check, tour->responses[i]);
     if (tour->ending == TOUR_ENDS_IN_DECISION)
         check_recommended_decision(&check);
+    for (int i = 0; i < tour->bar_count; i++)
+        check_tour_bar(&check, &tour->bars[i]);
     for (int i = 0; i < tour->takeaway_count; i++)
         check_tour_takeaway(&check, &tour->takeaways[i]);
 

@@ -33,6 +33,7 @@
 #define EXPERIMENT_TOURS         6
 #define EXPERIMENT_STOPS         8
 #define EXPERIMENT_TAKEAWAYS     3
+#define EXPERIMENT_BARS          6
 #define EXPERIMENT_COVERS        12
 #define EXPERIMENT_CHOICES       4
 #define EXPERIMENT_STOP_EXPECTS  6
@@ -96,6 +97,7 @@ struct experiment_plan {
     /* Instead of a single run, such a plan searches over the number of users that this probe
      * counts. */
     bool searches_capacity;
+    bool lists_limits; /* It raises each limit that it finds, and searches again. */
     int capacity_probe;
 };
 
@@ -335,6 +337,7 @@ struct tour_guess {
     struct tour_choice {
         struct words label;
         struct experiment_guard guard;
+        struct experiment_text reply; /* Unless its headline is NULL, it replaces the feedback. */
         /* The run of a choice whose changes differ from those of the answer, or NULL. */
         struct experiment_stop *detour;
     } choices[EXPERIMENT_CHOICES];
@@ -382,6 +385,16 @@ struct tour_takeaway {
     uint32_t line;
 };
 
+/* A limit that a stop adds to the tour's chart. `outage check` compares it with the answer's. */
+struct tour_bar {
+    struct words label;
+    uint64_t users;
+    int cause;     /* An enum capacity_cause. */
+    bool is_given; /* It is no result, such as a rule of thumb, and so has no cause. */
+    int stop;
+    uint32_t line;
+};
+
 /* A part of a lesson that a learner may skip after the tour. */
 struct tour_cover {
     const char *lesson;
@@ -407,7 +420,8 @@ struct experiment_tour {
     uint32_t answer_line;
     struct tour_takeaway takeaways[EXPERIMENT_TAKEAWAYS];
     struct tour_cover covers[EXPERIMENT_COVERS];
-    int takeaway_count, cover_count;
+    struct tour_bar bars[EXPERIMENT_BARS];
+    int takeaway_count, cover_count, bar_count;
     uint32_t line;
 };
 

@@ -161,6 +161,11 @@ bool loader_read_scene(struct experiment_loader *loader);
 bool loader_read_tradeoffs_line(struct experiment_loader *loader);
 /* Checks that the last table, if there is one, is complete. */
 bool loader_finish_tradeoffs(struct experiment_loader *loader);
+struct advice;
+struct tradeoffs_highlight;
+/* Reads `"CODE" "MEANING"`, whose code must be in one of the `count` sources. */
+bool loader_read_highlight(struct experiment_loader *loader, const struct advice *sources,
+                           int count, struct tradeoffs_highlight *highlight);
 
 /* --- A table's sentences and claims (read_answer.c) ------------------------------------------- */
 
@@ -173,6 +178,12 @@ bool loader_read_tradeoffs_caution(struct experiment_loader *loader, struct trad
 int loader_parse_cause(struct experiment_loader *loader, const char *name, bool allows_bursts);
 bool loader_read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table);
 bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table);
+
+/* --- A chart of limits (read_chart.c) --------------------------------------------------------- */
+
+bool loader_read_tradeoffs_chart(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_limit(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_raise(struct experiment_loader *loader, struct tradeoffs *table);
 
 /* --- A stepper's lines and options (read_race.c) ---------------------------------------------- */
 

@@ -163,7 +163,7 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
 {
     return plan_has_same_values(experiment, a, b) && plan_has_same_faults(a, b) &&
            a->moment_ns == b->moment_ns && a->searches_capacity == b->searches_capacity &&
-           a->capacity_probe == b->capacity_probe;
+           a->lists_limits == b->lists_limits && a->capacity_probe == b->capacity_probe;
 }
 
 bool plan_has_all_typed_numbers(const struct experiment *experiment,

@@ -105,6 +105,43 @@ static bool read_tour_feedback_line(struct experiment_loader *loader)
     return loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &guess->feedback);
 }
 
+static bool read_tour_reply_line(struct experiment_loader *loader)
+{
+    struct tour_guess *guess = require_open_guess(loader, "tour reply");
+    if (!guess)
+        return false;
+    if (!guess->choice_count ||
+        guess->choices[guess->choice_count - 1].reply.headline.in[LANGUAGE_EN])
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour reply", "tour choice");
+    return loader_read_headline_and_detail(loader, EXPERIMENT_NONE,
+                                           &guess->choices[guess->choice_count - 1].reply);
+}
+
+/* --- The chart of limits ---------------------------------------------------------------------- */
+
+static bool read_tour_bar_line(struct experiment_loader *loader)
+{
+    struct experiment_tour *tour = loader_get_tour(loader);
+    const char *word;
+    if (!tour->stop_count || loader->has_button || tour->ending != TOUR_ENDS_FREELY)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour bar", "tour stop");
+    if (!loader_check_list_capacity(loader, tour->bar_count, EXPERIMENT_BARS, "tour bar") ||
+        !loader_read_word(loader, &word))
+        return false;
+
+    struct tour_bar *bar = &tour->bars[tour->bar_count++];
+    *bar = (struct tour_bar){.is_given = strcmp(word, "given") == 0,
+                             .stop = tour->stop_count - 1,
+                             .line = loader->command.line};
+    if (!bar->is_given)
+        bar->cause = loader_parse_cause(loader, word, true);
+    if (bar->cause == EXPERIMENT_NONE || !loader_read_word(loader, &word))
+        return false;
+    if (!value_parse(word, UNIT_COUNT, NULL, &bar->users, &loader->error))
+        return loader_fail_at_last_word(loader);
+    return loader_read_label(loader, &bar->label);
+}
+
 /* --- The final choice ------------------------------------------------------------------------- */
 
 /* Adds the last stop, or fails with NULL. `button` leads to it, unless the file has its own. */
@@ -286,6 +323,8 @@ bool loader_read_story_line(struct experiment_loader *loader, const char *verb)
         {"guess", "tour guess NAME \"QUESTION\" [presses=N]", read_tour_guess_line},
         {"choice", "tour choice \"LABEL\" if=\"CONDITION\"... [CHANGE...]", read_tour_choice_line},
         {"feedback", "tour feedback \"TEXT\"", read_tour_feedback_line},
+        {"reply", "tour reply \"TEXT\"", read_tour_reply_line},
+        {"bar", "tour bar CAUSE|given USERS \"LABEL\"", read_tour_bar_line},
         {"outage", "tour outage TROUBLE \"TEXT\"", read_tour_outage_line},
         {"decide", "tour decide SETTING \"TEXT\" [CHANGE...]", read_tour_decide_line},
         {"response", "tour response VALUE [baseline|recommended] \"TEXT\"",
@@ -302,7 +341,7 @@ bool loader_read_story_line(struct experiment_loader *loader, const char *verb)
     }
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,
                                   "start|stop|button|expect|hint|later|hide|guess|choice|feedback|"
-                                  "outage|decide|response|answer|takeaway|covers");
+                                  "reply|bar|outage|decide|response|answer|takeaway|covers");
 }
 
 static bool finish_tour_guess(struct experiment_loader *loader, struct tour_guess *guess)
@@ -319,7 +358,7 @@ static bool finish_tour_guess(struct experiment_loader *loader, struct tour_gues
                                           &tour->stops[guess->answer_stop].plan))
             choice->detour = NULL;
         if (choice->detour)
-            choice->detour->text = guess->feedback;
+            choice->detour->text = *tour_get_feedback(guess, choice);
     }
     return true;
 }

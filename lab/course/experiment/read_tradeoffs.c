@@ -304,7 +304,8 @@ static bool advice_has_code(const struct advice *advice, const char *code)
 }
 
 /* A highlight must quote a block, so that the screen shows only settings that have been tested. */
-static bool read_tradeoffs_highlight(struct experiment_loader *loader, struct tradeoffs *table)
+bool loader_read_highlight(struct experiment_loader *loader, const struct advice *sources,
+                           int count, struct tradeoffs_highlight *highlight)
 {
     static const struct error_code not_an_excerpt = {
         .message = {{"`{0}` is in no `block` or `settings` line of this option; quote one of those "
@@ -312,25 +313,33 @@ static bool read_tradeoffs_highlight(struct experiment_loader *loader, struct tr
                      "`{0}` 내용이 이 선택지의 `block`이나 `settings` 줄에 없습니다. 위에 있는 "
                      "줄의 일부를 {1}칸 이내로 인용하세요"}}};
     const char *code;
-    if (!table->option_total)
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs highlight",
-                                      "tradeoffs option");
-    struct tradeoffs_option *option = get_latest_option(table);
-    if (!loader_check_list_capacity(loader, option->highlight_count, TRADEOFFS_HIGHLIGHTS,
-                                    "tradeoffs highlight") ||
-        !loader_read_word(loader, &code))
+    if (!loader_read_word(loader, &code))
         return false;
 
-    bool is_excerpt = advice_has_code(&option->advice, code);
-    for (int i = 0; i < loader->experiment->control_count; i++)
-        is_excerpt |= advice_has_code(&option->change_advice[i], code);
+    bool is_excerpt = false;
+    for (int i = 0; i < count; i++)
+        is_excerpt |= advice_has_code(&sources[i], code);
     if (!is_excerpt || !code[0] || strchr(code, '\n') ||
         text_cells(code, strlen(code)) > MAX_HIGHLIGHT_WIDTH)
         return loader_fail_with_error(loader, &not_an_excerpt, code, GROUPED(MAX_HIGHLIGHT_WIDTH));
 
-    struct tradeoffs_highlight *highlight = &option->highlights[option->highlight_count++];
     highlight->code = loader_copy_string(loader, code, strlen(code));
     return loader_read_text(loader, ONE_ROW_WIDTH, &highlight->meaning);
+}
+
+static bool read_tradeoffs_highlight(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    if (!table->option_total)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs highlight",
+                                      "tradeoffs option");
+    struct tradeoffs_option *option = get_latest_option(table);
+    struct advice sources[1 + EXPERIMENT_CONTROLS] = {option->advice};
+    memcpy(sources + 1, option->change_advice, sizeof option->change_advice);
+
+    return loader_check_list_capacity(loader, option->highlight_count, TRADEOFFS_HIGHLIGHTS,
+                                      "tradeoffs highlight") &&
+           loader_read_highlight(loader, sources, 1 + EXPERIMENT_CONTROLS,
+                                 &option->highlights[option->highlight_count++]);
 }
 
 /* --- The columns ------------------------------------------------------------------------------ */
@@ -474,6 +483,10 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"expect", "tradeoffs expect OPTION:COLUMN OP OPTION:COLUMN|VALUE",
          loader_read_tradeoffs_claim},
         {"caveat", "tradeoffs caveat \"TEXT\"", loader_read_tradeoffs_caveat},
+        {"chart", "tradeoffs chart OPTION [SETTING=VALUE...]", loader_read_tradeoffs_chart},
+        {"limit", "tradeoffs limit CAUSE [for=SETTING] \"LABEL\" \"REASON\"",
+         loader_read_tradeoffs_limit},
+        {"raise", "tradeoffs raise SETTING \"CODE\" \"MEANING\"", loader_read_tradeoffs_raise},
         {"title", "tradeoffs title \"LABEL\"", read_tradeoffs_title},
         {"definition", "tradeoffs definition \"TEXT\"", read_tradeoffs_definition}};
     struct tradeoffs *table = loader->table;

@@ -60,8 +60,9 @@ struct experiment_result {
     char failure_component[NAME_BYTES], blocker_component[NAME_BYTES];
     struct fix_judgment fix;
     struct experiment_stall stall; /* It is measured only in a user's experiment. */
-    /* For a capacity search, only the next three members are set. */
+    /* For a capacity search, only the next four members are set. */
     struct capacity_tuning tuning; /* Its changes are a set of controls. */
+    struct capacity_limits limits; /* Only a plan that lists limits has them. */
     struct capacity_search capacity;
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
@@ -138,8 +139,8 @@ bool experiment_is_tuned(const struct experiment *experiment, const struct exper
 bool experiment_is_still_tuning(const struct experiment *experiment,
                                 const struct experiment_plan *plan,
                                 const struct experiment_result *result);
-/* Gives the plan the values that its search has chosen so far. */
-void experiment_apply_tuning(struct experiment_plan *plan, const struct experiment_result *result);
+/* Gives each control in the set its second value, which relieves a resource. */
+void experiment_apply_changes(struct experiment_plan *plan, uint32_t changes);
 /* Opens the run for the next trial of a plan's search. The caller advances the trial if this
  * succeeds, and in either case finishes it and closes the session. */
 bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial *trial,

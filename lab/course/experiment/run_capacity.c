@@ -23,10 +23,10 @@ bool experiment_is_tuned(const struct experiment *experiment, const struct exper
     return false;
 }
 
-void experiment_apply_tuning(struct experiment_plan *plan, const struct experiment_result *result)
+void experiment_apply_changes(struct experiment_plan *plan, uint32_t changes)
 {
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
-        if (bitset_contains(result->tuning.changes, i))
+        if (bitset_contains(changes, i))
             plan->values[i] = 1;
 }
 
@@ -34,8 +34,8 @@ bool experiment_is_still_tuning(const struct experiment *experiment,
                                 const struct experiment_plan *plan,
                                 const struct experiment_result *result)
 {
-    return plan->searches_capacity && result->tuning.phase != CAPACITY_TUNED &&
-           experiment_is_tuned(experiment, plan);
+    return plan->searches_capacity && !plan->lists_limits &&
+           result->tuning.phase != CAPACITY_TUNED && experiment_is_tuned(experiment, plan);
 }
 
 bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial *trial,
@@ -49,7 +49,7 @@ bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial
                          ? result->tuning.next_users
                          : result->capacity.next_users;
     struct experiment_plan tuned = *plan;
-    experiment_apply_tuning(&tuned, result);
+    experiment_apply_changes(&tuned, result->tuning.changes | result->limits.changes);
     *trial = (struct capacity_trial){0};
     if (!experiment_run_open(run, experiment, &tuned, options))
         return false;
@@ -87,8 +87,15 @@ void experiment_run_finish_trial(struct experiment_run *run, struct capacity_tri
         /* A browser may lack the memory for more users, but the trials that passed remain valid. */
         search->is_done = true;
         search->failed.users = 0;
-        if (!search->passed.users)
+        if (!search->passed.users && !result->limits.count)
             result->error = error;
+    }
+
+    if (run->plan.lists_limits && search->is_done && !result->error.id) {
+        const struct capacity_remedies remedies = list_remedies(run->experiment, &run->plan);
+        capacity_limits_record(&result->limits, &remedies, search);
+        if (!result->limits.is_done)
+            *search = (struct capacity_search){0};
     }
     capacity_trial_end(trial);
 }

@@ -26,4 +26,13 @@ int tour_find_right_choice(const struct tour_guess *guess, const struct experime
 void tour_check_figures(const struct experiment *experiment, const struct experiment_tour *tour,
                         experiment_mistake_handler *handler, void *user);
 
+/* Returns the text for a learner who has wrongly made this choice. */
+static inline const struct experiment_text *tour_get_feedback(const struct tour_guess *guess,
+                                                              const struct tour_choice *choice)
+{
+    if (choice->reply.headline.in[LANGUAGE_EN])
+        return &choice->reply;
+    return &guess->feedback;
+}
+
 #endif

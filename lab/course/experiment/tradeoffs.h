@@ -23,6 +23,10 @@
 #define TRADEOFFS_CAVEATS          8
 #define TRADEOFFS_CAUTIONS         4
 #define TRADEOFFS_HIGHLIGHTS       3 /* The maximum per option. */
+#define TRADEOFFS_LIMIT_TEXTS      16
+
+/* A block's argument can have this placeholder, whose value a search finds. */
+#define TRADEOFFS_CONNECTION_CAP "{connection-cap}"
 
 struct tradeoffs_cell {
     int option, column;
@@ -109,6 +113,20 @@ struct tradeoffs_sentence {
     int option; /* The option that a recommendation names, or EXPERIMENT_NONE. */
 };
 
+/* A chart of limits replaces the rows everywhere but in JSON. */
+struct tradeoffs_chart {
+    struct tradeoffs_cell cell; /* Its option has the blocks, and its column the heading. */
+    struct experiment_plan plan;
+    /* The first text that matches a limit applies. */
+    struct tradeoffs_limit_text {
+        enum capacity_cause cause;
+        int control; /* The change that must raise the limit, or EXPERIMENT_NONE for any. */
+        struct words label, reason;
+    } texts[TRADEOFFS_LIMIT_TEXTS];
+    int text_count;
+    struct tradeoffs_highlight settings[EXPERIMENT_CONTROLS]; /* A `code` may be NULL. */
+};
+
 struct tradeoffs {
     struct words question;
     struct words title;               /* Its name in a list of steps, or NULL. */
@@ -136,7 +154,9 @@ struct tradeoffs {
     bool is_claimed[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS]; /* An `expect` line needs these. */
     int selected_option;      /* The cursor starts here, until a recommendation names an option. */
     bool has_selected_option; /* Otherwise the cursor only starts on the first one. */
-    bool recommends_by_name;  /* A recommendation has `option=`. */
+    struct tradeoffs_chart chart;
+    bool has_chart;
+    bool recommends_by_name; /* A recommendation has `option=`. */
     uint32_t line;
 };
 

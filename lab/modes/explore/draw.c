@@ -119,6 +119,18 @@ void explore_draw_preview(const struct model *model, struct canvas *canvas)
         picture_draw_frame(&frame, canvas);
 }
 
+/* The chart gives up the rows that the area lacks. Returns the rest of the area. */
+static struct rect draw_chart_above_table(struct canvas *canvas, struct rect area,
+                                          const struct capacity_chart *chart, int chart_rows,
+                                          int needed_rows)
+{
+    const int rows = ui_max(0, chart_rows - ui_max(0, needed_rows - area.rows));
+    if (rows > 1)
+        capacity_chart_draw(canvas, (struct rect){area.row, area.column, rows, area.columns},
+                            chart);
+    return (struct rect){area.row + rows, area.column, area.rows - rows, area.columns};
+}
+
 struct live_layout explore_draw_run(const struct model *model, struct canvas *canvas,
                                     struct rect body, bool has_buttons)
 {
@@ -143,7 +155,16 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         heights = picture_measure_heights(&frame, centered.columns);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
-    if (!explore->player.is_clip) {
+    struct capacity_chart chart;
+    int chart_rows = 0;
+    if (story_make_chart(&chart, explore, model->language)) {
+        /* Every stop has room for all bars, and for a blank row below them. */
+        chart.bar_rows += canvas->large;
+        chart_rows = 2 + (explore->tour->bar_count * chart.bar_rows) - canvas->large;
+        content.table_rows += chart_rows;
+        content.spaced_table_rows += chart_rows;
+        content.needs_table_gap = true;
+    } else if (!explore->player.is_clip) {
         explore_make_panel(&panel, model);
         content.panel = &panel;
     }
@@ -157,7 +178,10 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         draw_picture_in_area(&frame, canvas, layout.areas[LIVE_PICTURE]);
     if (content.panel)
         panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
-    explore_draw_table(model, canvas, layout.areas[LIVE_TABLE]);
+    struct rect table = layout.areas[LIVE_TABLE];
+    if (chart_rows)
+        table = draw_chart_above_table(canvas, table, &chart, chart_rows, content.table_rows);
+    explore_draw_table(model, canvas, table);
     if (has_buttons && !model->asking)
         draw_explore_buttons(model, canvas);
     return layout;

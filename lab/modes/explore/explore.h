@@ -66,6 +66,8 @@ struct tradeoffs_view {
     enum { TRADEOFFS_CLOSED, TRADEOFFS_OPEN, TRADEOFFS_WATCHED /* Esc returns to it. */ } state;
     int question;
     struct tradeoffs_cell cursor;
+    int bar_number; /* The bar of a chart that the learner has chosen, from 1, or 0. */
+    struct experiment_plan bar_plan; /* Its run, which outlives the chart's row. */
     /* If there is a next step, Enter goes there until the learner selects a figure. */
     bool has_cursor;
     bool follows_cursor;   /* If the table has to scroll, it keeps the cursor in view. */

@@ -10,7 +10,7 @@
 
 #include "lab/course/experiment/tradeoffs.h"
 
-#define EXPLORE_REQUESTED_ROWS TRADEOFFS_CELLS
+#define EXPLORE_REQUESTED_ROWS (TRADEOFFS_CELLS + 1) /* A chart of limits is one more row. */
 #define EXPLORE_CACHED_ROWS    (2 * EXPLORE_REQUESTED_ROWS)
 
 struct explore_row {

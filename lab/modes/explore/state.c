@@ -386,6 +386,7 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
     bool is_set = experiment_set_fields(explore->experiment, fields, language, error_text);
     restore_runs(explore);
     explore->tradeoffs.is_option_chosen = false;
+    explore->tradeoffs.bar_number = 0;
     if (tradeoffs_is_open(explore))
         tradeoffs_select_recommended(explore);
     return is_set;

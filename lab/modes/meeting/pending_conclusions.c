@@ -7,6 +7,7 @@
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/address.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/meeting/answers.h"
 #include "lab/modes/meeting/storage.h"
@@ -64,6 +65,16 @@ static void append_conclusion_cells(struct text *out, const struct tradeoffs_rep
     }
 }
 
+static void append_conclusion_limits(struct text *out, const struct tradeoffs_report *report)
+{
+    char cell[EXPLORE_TEXT_BYTES];
+    for (int row = -1; row < tradeoffs_count_bars(report); row++)
+        for (int column = 0; column < TRADEOFFS_CHART_COLUMNS; column++) {
+            tradeoffs_append_chart_cell(&TEXT_CLEARED(cell), report, row, column);
+            append_conclusion_cell(out, cell);
+        }
+}
+
 static void describe_settings(struct conclusion *out, const struct tradeoffs_report *report)
 {
     char label[EXPLORE_LABEL_BYTES] = "";
@@ -102,13 +113,18 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
     }
     recap_append_prose(&conditions, report.conditions);
     text_printf(&conditions, " (%s)", tradeoffs_get_legend(&report));
-    append_conclusion_cells(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
+    if (report.table->has_chart) {
+        append_conclusion_limits(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
+        out->column_count = TRADEOFFS_CHART_COLUMNS;
+    } else {
+        append_conclusion_cells(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
+        out->column_count = report.table->column_count + 2;
+    }
     if (report.table->definition.in[language])
         recap_append_prose(&TEXT(out->definition), report.table->definition.in[language]);
     describe_settings(out, &report);
     if (entry)
         meeting_describe_entry(out, entry, &report, language);
-    out->column_count = report.table->column_count + 2;
 }
 
 static bool needs_conclusion(const struct model *model, uint32_t position, uint32_t answer)

@@ -18,6 +18,9 @@
 #define CAPACITY_MAX_USERS 200000
 /* A resource is named as the cause of a failure only from this utilization on. */
 #define CAPACITY_SATURATED 0.8
+/* A cap below Tomcat's default would also turn away ordinary HTTP clients. */
+#define CAPACITY_MIN_CONNECTION_CAP 8192
+#define CAPACITY_MAX_LIMITS         8
 
 enum capacity_outcome {
     CAPACITY_KEEPS_UP,
@@ -166,5 +169,35 @@ struct capacity_search capacity_tuning_make_search(const struct capacity_tuning 
 /* Ends the tuning after a trial that could not run, and keeps every change that may be needed. */
 void capacity_tuning_abandon(struct capacity_tuning *tuning,
                              const struct capacity_remedies *remedies);
+
+/* --- One limit after another (capacity_limits.c) ---------------------------------------------- */
+
+struct capacity_limit {
+    uint64_t users;
+    enum capacity_cause cause; /* With CAPACITY_CAUSES, `users` is only a lower bound. */
+    uint32_t changes;          /* The changes that have raised the lower limits. */
+    uint32_t raised_by;        /* The further changes that lead to the next limit. */
+    bool is_estimated;
+};
+
+/* Finds the limits from the lowest up. After each search, it relieves the measured bottleneck with
+ * one more change. It starts zeroed, and each search runs with `changes`. */
+struct capacity_limits {
+    struct capacity_limit items[CAPACITY_MAX_LIMITS];
+    int count;
+    uint64_t own_users; /* The world's own number of users. */
+    uint32_t changes;
+    uint32_t latest;  /* The change that the present search tests. */
+    uint32_t useless; /* The changes that have failed to raise the highest limit so far. */
+    enum capacity_cause bottleneck;
+    bool is_done;
+    bool is_cut_short; /* A further change might have raised the highest limit. */
+};
+
+void capacity_limits_record(struct capacity_limits *limits,
+                            const struct capacity_remedies *remedies,
+                            const struct capacity_search *search);
+/* Returns the number of limits whose `raised_by` is final. */
+int capacity_limits_count_settled(const struct capacity_limits *limits);
 
 #endif

@@ -6,8 +6,6 @@
 #define ESTIMATED_TRIALS 6
 /* With fewer users than this, one unlucky burst can fail a trial far below the estimate. */
 #define FEW_USERS 2000
-/* A cap below Tomcat's default would also turn away ordinary HTTP clients. */
-#define MIN_CONNECTION_CAP 8192
 
 const char *capacity_get_cause_name(enum capacity_cause cause)
 {
@@ -166,5 +164,5 @@ uint64_t capacity_search_get_connection_cap(const struct capacity_search *search
     /* Real servers held about 6% fewer users than the simulated ones. */
     if (!search->failed.users || search->failed.cause != CAPACITY_CONNECTIONS)
         limit = capacity_round_down(limit - limit / 10);
-    return max_u64(MIN_CONNECTION_CAP, limit);
+    return max_u64(CAPACITY_MIN_CONNECTION_CAP, limit);
 }

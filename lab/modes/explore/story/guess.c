@@ -67,7 +67,7 @@ void story_append_verdict(struct text *to, const struct model *model)
     char text[2 * EXPLORE_TEXT_BYTES] = "";
     if (result.answer && !chosen->detour) {
         struct explore_caption feedback;
-        explore_fill_caption(&feedback, model, &guess->feedback);
+        explore_fill_caption(&feedback, model, tour_get_feedback(guess, chosen));
         text_printf(&TEXT(text), "%s %s", feedback.headline, feedback.detail);
         result.feedback = text;
     }
@@ -96,6 +96,10 @@ void story_append_group_feedback(struct text *to, const struct model *model)
     if (!guess->feedback.headline.in[model->language])
         return;
 
+    const struct experiment_text *text = &guess->feedback;
+    if (explore->position.guess_number)
+        text = tour_get_feedback(guess, &guess->choices[explore->position.guess_number - 1]);
+
     if (detour) {
         const struct experiment_plan plan = tour_make_shown_plan(detour);
         const struct explore_row *row = explore_rows_find(&explore->rows, &plan);
@@ -104,7 +108,7 @@ void story_append_group_feedback(struct text *to, const struct model *model)
         explore_fill_stop_caption(&feedback, model, detour, row);
         text_printf(to, "(%s) ",
                     guess->choices[explore->position.guess_number - 1].label.in[model->language]);
-    } else if (!explore_fill_caption(&feedback, model, &guess->feedback)) {
+    } else if (!explore_fill_caption(&feedback, model, text)) {
         return;
     }
 

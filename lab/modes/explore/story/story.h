@@ -11,6 +11,7 @@
 #include "lab/app/input/choice_list.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/modes/explore/fixes/fixes.h"
+#include "lab/modes/explore/capacity_chart.h"
 
 /* --- The position (position.c) ---------------------------------------------------------------- */
 
@@ -60,6 +61,12 @@ void story_append_group_feedback(struct text *to, const struct model *model);
 void story_append_plain_guess(struct text *to, const struct model *model);
 /* The learner must be guessing. */
 struct choice_list story_make_guess_list(const struct model *model);
+
+/* --- The chart of limits (bars.c) ------------------------------------------------------------- */
+
+/* Returns false unless the present stop shows that chart, which replaces the cards. */
+bool story_make_chart(struct capacity_chart *chart, const struct explore *explore,
+                      enum language language);
 
 /* --- A decision's table (decision.c) ---------------------------------------------------------- */
 

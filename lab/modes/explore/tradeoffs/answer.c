@@ -206,7 +206,7 @@ void tradeoffs_write_answer(struct tradeoffs_report *report)
                      &(struct cell_context){.report = report});
     }
     report->prose_bytes = answer.used;
-    if (is_complete && has_estimated_limit(report))
+    if (is_complete && !table->has_chart && has_estimated_limit(report))
         text_printf(&answer, "%s%s", answer.used ? " " : "",
                     tradeoffs_get_estimate_remark(report->language));
 }

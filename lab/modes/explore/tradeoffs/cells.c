@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "lab/output/report/approximate.h"
 #include "lab/session/snapshot/metric_name.h"
 
@@ -27,9 +28,11 @@ static bool is_cell_computed(const struct explore *explore, int option, int colu
     const struct tradeoffs *table = explore->experiment->tradeoffs;
     if (option < count_computed_options(explore) && column < count_computed_columns(explore))
         return true;
-    /* Only the command line verifies the claims, and only with the file's own numbers. */
-    const bool verifies_claims =
-        !explore->is_live && script_fields_are_default(&explore->experiment->fields);
+    /* Only the command line verifies the claims, and only with the file's own numbers.
+     * Searches are slow, so a chart leaves the rows that it does not show to JSON and `outage
+     * check`. */
+    const bool verifies_claims = !explore->is_live && !table->has_chart &&
+                                 script_fields_are_default(&explore->experiment->fields);
     return table->is_quoted[option][column] ||
            (verifies_claims && table->is_claimed[option][column]);
 }
@@ -37,7 +40,7 @@ static bool is_cell_computed(const struct explore *explore, int option, int colu
 void tradeoffs_request_rows(struct explore *explore)
 {
     const struct tradeoffs *table = explore->experiment->tradeoffs;
-    struct experiment_plan plans[TRADEOFFS_CELLS];
+    struct experiment_plan plans[EXPLORE_REQUESTED_ROWS];
     int count = 0;
     tradeoffs_find_departures(explore->experiment);
     for (int column = 0; column < table->column_total; column++)
@@ -45,6 +48,8 @@ void tradeoffs_request_rows(struct explore *explore)
             if (is_cell_computed(explore, option, column))
                 plans[count++] =
                     tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
+    if (table->has_chart)
+        plans[count++] = table->chart.plan;
     explore_rows_request(&explore->rows, explore->experiment, plans, count);
     if (explore->is_live)
         tradeoffs_prioritize_rows(explore);
@@ -73,7 +78,7 @@ struct experiment_plan tradeoffs_make_tuned_plan(const struct tradeoffs *table,
 {
     struct experiment_plan plan = tradeoffs_make_playback_plan(table, cell);
     if (row && row->result.tuning.phase == CAPACITY_TUNED)
-        experiment_apply_tuning(&plan, &row->result);
+        experiment_apply_changes(&plan, row->result.tuning.changes);
     return plan;
 }
 
@@ -350,6 +355,16 @@ static void describe_conditions(struct tradeoffs_report *report)
         text_printf(&text, "%s%s", text.used ? " · " : "", report->departures);
 }
 
+static void find_chart_limits(struct tradeoffs_report *report, const struct explore_rows *rows)
+{
+    const struct explore_row *row = explore_rows_find(rows, &report->table->chart.plan);
+    if (!row || report->error.id)
+        return;
+    report->error = row->result.error;
+    if (!report->error.id)
+        report->limits = &row->result.limits;
+}
+
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,
                            enum language language)
 {
@@ -369,6 +384,8 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
     }
     for (int option = 0; option < report->computed_options; option++)
         mark_good_figures(report, option);
+    if (table->has_chart)
+        find_chart_limits(report, &explore->rows);
     describe_conditions(report);
     tradeoffs_write_labels(report);
     if (report->error.id) {
@@ -392,6 +409,8 @@ void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figu
 
 const char *tradeoffs_get_legend(const struct tradeoffs_report *report)
 {
+    if (report->table->has_chart)
+        return tradeoffs_get_chart_legend(report->language);
     for (int option = 0; option < report->table->option_count; option++)
         for (int column = 0; column < report->table->column_count; column++)
             if (report->figures[option][column].rank == TRADEOFFS_TIGHT)

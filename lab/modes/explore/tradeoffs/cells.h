@@ -32,6 +32,8 @@ struct tradeoffs_report {
     enum language language;
     int computed_options, computed_columns; /* These exceed the table's counts only for JSON. */
     struct tradeoffs_figure figures[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
+    /* The limits that a chart has found so far. It is NULL for a table, and after an error. */
+    const struct capacity_limits *limits;
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
     /* The length of the answer's first sentence, if that is a recommendation. */
     size_t advice_bytes;
@@ -107,6 +109,8 @@ const char *tradeoffs_get_option_caution(const struct tradeoffs_report *report, 
 void tradeoffs_write_settings(FILE *file, const struct tradeoffs_report *report, int option);
 /* Appends the option's label, its use case and its steps as plain text. */
 void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option);
+/* Likewise, appends the steps that raise a limit of a chart. */
+void tradeoffs_append_bar_settings(struct text *to, const struct tradeoffs_report *report, int bar);
 /* Appends the cautions, the same text, and then the conditions and the caveats. */
 void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option);
 

@@ -112,6 +112,8 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     if (conditions)
         row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
     drawing->top = row + (canvas->large && !drawing->is_compact);
+    if (report->table->has_chart)
+        return ui_min(tradeoffs_draw_chart(drawing), canvas->rows);
     int end = canvas->phone ? 0 : tradeoffs_draw_grid(drawing);
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);
 }

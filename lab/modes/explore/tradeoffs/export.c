@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/base/words/markdown_table.h"
-#include "lab/modes/explore/tradeoffs/cells.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "sim/engine/text_table.h"
 
 static void append_without_markup(struct text *to, const char *prose, const char *suffix)
@@ -45,13 +45,54 @@ static void append_exported_rows(struct text_table *rows, const void *user)
     }
 }
 
-static void append_highlights(struct text *to, const struct tradeoffs_option *option,
-                              enum language language)
+static void append_highlights(struct text *to, const struct tradeoffs_highlight *highlights,
+                              int count, enum language language)
 {
-    for (int i = 0; i < option->highlight_count; i++) {
+    for (int i = 0; i < count; i++) {
         text_add(to, "    ");
-        append_without_markup(to, option->highlights[i].code, "   ");
-        append_without_markup(to, option->highlights[i].meaning.in[language], "\n");
+        append_without_markup(to, highlights[i].code, "   ");
+        append_without_markup(to, highlights[i].meaning.in[language], "\n");
+    }
+}
+
+static void append_legend_and_warning(struct text *to, const struct tradeoffs_report *report)
+{
+    const char *warning = report->table->warning.in[report->language];
+    text_printf(to, "%s\n\n", tradeoffs_get_legend(report));
+    if (warning) {
+        text_printf(to, "%s ", tradeoffs_get_warning_label(report->language));
+        append_without_markup(to, warning, "\n\n");
+    }
+}
+
+static void append_chart_as_text(struct text *to, const struct tradeoffs_report *report)
+{
+    struct capacity_chart chart;
+    tradeoffs_make_chart(&chart, report);
+    capacity_chart_append_text(to, &chart);
+    append_legend_and_warning(to, report);
+
+    for (int i = 0; i < chart.count; i++) {
+        struct tradeoffs_bar bar;
+        tradeoffs_describe_bar(&bar, report, i);
+        append_without_markup(to, bar.label, ": ");
+        append_without_markup(to, bar.reason, "\n");
+        append_highlights(to, bar.settings, bar.setting_count, report->language);
+        text_add(to, "    ");
+        append_without_markup(to, bar.outcome, "\n");
+    }
+}
+
+static void append_chart_as_markdown(struct text *to, const struct tradeoffs_report *report)
+{
+    struct markdown_table rows = {.text = to, .numeric_columns = 1};
+    char cell[EXPLORE_TEXT_BYTES];
+    for (int row = -1; row < tradeoffs_count_bars(report); row++) {
+        for (int column = 0; column < TRADEOFFS_CHART_COLUMNS; column++) {
+            tradeoffs_append_chart_cell(&TEXT_CLEARED(cell), report, row, column);
+            markdown_table_add_cell(&rows, cell);
+        }
+        markdown_table_end_row(&rows);
     }
 }
 
@@ -62,15 +103,16 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
     append_without_markup(to, table->question.in[language], "\n");
     append_without_markup(to, report->answer, "\n\n");
     append_without_markup(to, report->conditions, "\n");
+    if (table->has_chart) {
+        append_chart_as_text(to, report);
+        return;
+    }
+
     struct text_table rows = text_table_begin(to, language);
     TEXT_TABLE_COLUMNS(&rows, {.fit = true}, {.gap = 3, .right = true, .fit = true});
     text_table_fit(&rows, append_exported_rows, report);
     append_exported_rows(&rows, report);
-    text_printf(to, "%s\n\n", tradeoffs_get_legend(report));
-    if (table->warning.in[language]) {
-        text_printf(to, "%s ", tradeoffs_get_warning_label(language));
-        append_without_markup(to, table->warning.in[language], "\n\n");
-    }
+    append_legend_and_warning(to, report);
     text_printf(to, "%s\n",
                 table->is_cumulative
                     ? tr(language, "Notes:", "참고:")
@@ -79,7 +121,8 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
         text_add(to, "  ");
         append_without_markup(to, report->labels[i], ": ");
         append_without_markup(to, table->options[i].use_case.in[language], "\n");
-        append_highlights(to, &table->options[i], language);
+        append_highlights(to, table->options[i].highlights, table->options[i].highlight_count,
+                          language);
     }
     text_table_end(&rows);
 }
@@ -96,7 +139,9 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
     text_add(to, "\n\n");
     markdown_escape(to, report->conditions, MARKDOWN_BLOCK | MARKDOWN_MARKS);
     text_add(to, "\n\n");
-    for (int row = -1; row < table->option_count; row++) {
+    if (table->has_chart)
+        append_chart_as_markdown(to, report);
+    for (int row = -1; !table->has_chart && row < table->option_count; row++) {
         for (int column = -1; column <= table->column_count; column++) {
             append_exported_cell(&TEXT_CLEARED(cell), report, row, column);
             markdown_table_add_cell(&rows, cell);
@@ -161,7 +206,7 @@ struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int o
         if (bitset_contains(search->tuning.changes, i))
             advice_add_all(&advice, &entry->change_advice[i]);
     text_printf(&TEXT(cap), "%u", (unsigned)capacity_search_get_connection_cap(&search->capacity));
-    advice_fill_placeholder(&advice, "{connection-cap}", cap);
+    advice_fill_placeholder(&advice, TRADEOFFS_CONNECTION_CAP, cap);
     return advice;
 }
 
@@ -200,6 +245,17 @@ void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *r
     if (caution && advice.count)
         text_printf(to, "%s\n", caution);
     text_add(to, "\n");
+    advice_append_outline(to, &advice, report->language);
+    advice_append_text(to, &advice, report->language);
+    advice_release(&advice);
+}
+
+void tradeoffs_append_bar_settings(struct text *to, const struct tradeoffs_report *report, int bar)
+{
+    char heading[EXPLORE_TEXT_BYTES] = "";
+    struct advice advice = tradeoffs_make_bar_advice(report, bar);
+    tradeoffs_append_bar_advice_heading(&TEXT(heading), report, bar);
+    append_without_markup(to, heading, "\n\n");
     advice_append_outline(to, &advice, report->language);
     advice_append_text(to, &advice, report->language);
     advice_release(&advice);

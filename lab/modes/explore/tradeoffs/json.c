@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/words/printable.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 
 static void write_prose_json(struct json *json, const char *name, const char *prose)
 {
@@ -126,14 +127,14 @@ static int find_json_option(const struct tradeoffs_report *report, int position,
     return 0;
 }
 
-static void write_highlights_json(struct json *json, const struct tradeoffs_option *option,
-                                  enum language language)
+static void write_highlights_json(struct json *json, const struct tradeoffs_highlight *highlights,
+                                  int count, enum language language)
 {
     json_open(json, "highlights", '[');
-    for (int i = 0; i < option->highlight_count; i++) {
+    for (int i = 0; i < count; i++) {
         json_open(json, NULL, '{');
-        json_string(json, "code", option->highlights[i].code);
-        write_prose_json(json, "meaning", option->highlights[i].meaning.in[language]);
+        json_string(json, "code", highlights[i].code);
+        write_prose_json(json, "meaning", highlights[i].meaning.in[language]);
         json_close(json, '}');
     }
     json_close(json, ']');
@@ -150,7 +151,7 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     write_prose_json(json, "label",
                      is_listed ? report->labels[index] : option->label.in[report->language]);
     write_prose_json(json, "suits", option->use_case.in[report->language]);
-    write_highlights_json(json, option, report->language);
+    write_highlights_json(json, option->highlights, option->highlight_count, report->language);
     /* The web page gets the table with every frame, and does not use its settings. */
     if (has_scripts) {
         struct advice advice = tradeoffs_make_advice(report, index);
@@ -163,6 +164,52 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
             json, report,
             (struct tradeoffs_cell){index, find_json_column(report, column, has_scripts)},
             has_scripts);
+    json_close(json, ']');
+    json_close(json, '}');
+}
+
+static void write_limit_json(struct json *json, const struct tradeoffs_report *report, int index)
+{
+    const struct experiment_plan plan = tradeoffs_make_bar_plan(report, index);
+    char changes[EXPLORE_TEXT_BYTES] = "";
+    struct text text = TEXT(changes);
+    struct tradeoffs_bar bar;
+    tradeoffs_describe_bar(&bar, report, index);
+    questions_append_arguments(&text, report->experiment, ' ');
+    plan_append_settings_and_faults(&text, report->experiment, &plan, ' ');
+
+    json_open(json, NULL, '{');
+    write_prose_json(json, "label", bar.label);
+    json_string(json, "text", bar.figure.text);
+    json_u64(json, "value", bar.limit->users);
+    if (bar.limit->cause != CAPACITY_CAUSES)
+        json_string(json, "cause", capacity_get_cause_name(bar.limit->cause));
+    json_bool(json, "estimated", bar.figure.is_estimated);
+    json_bool(json, "tight", bar.figure.rank == TRADEOFFS_TIGHT);
+    json_bool(json, "failure", bar.figure.rank == TRADEOFFS_FAILURE);
+    write_prose_json(json, "reason", bar.reason);
+    write_highlights_json(json, bar.settings, bar.setting_count, report->language);
+    write_prose_json(json, "outcome", bar.outcome);
+    json_string(json, "changes", changes + (changes[0] != 0));
+    json_close(json, '}');
+}
+
+static void write_chart_json(struct json *json, const struct tradeoffs_report *report)
+{
+    char heading[EXPLORE_LABEL_BYTES];
+    json_open(json, "chart", '{');
+    json_u64(json, "users", report->limits->own_users);
+    json_string(json, "legend", tradeoffs_get_legend(report));
+    json_open(json, "headings", '[');
+    for (int i = 0; i < TRADEOFFS_CHART_COLUMNS; i++) {
+        tradeoffs_append_chart_cell(&TEXT_CLEARED(heading), report, -1, i);
+        write_prose_json(json, NULL, heading);
+    }
+    json_close(json, ']');
+
+    json_open(json, "limits", '[');
+    for (int i = 0; i < tradeoffs_count_bars(report); i++)
+        write_limit_json(json, report, i);
     json_close(json, ']');
     json_close(json, '}');
 }
@@ -232,6 +279,8 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
         write_tradeoffs_option_json(json, report, find_json_option(report, i, has_scripts),
                                     has_scripts);
     json_close(json, ']');
+    if (report->limits)
+        write_chart_json(json, report);
     json_open(json, "cautions", '[');
     for (int i = 0; i < table->caution_count; i++)
         write_prose_json(json, NULL, table->cautions[i].in[report->language]);
@@ -257,7 +306,8 @@ bool explore_verify_tradeoffs_claims(const struct tradeoffs_report *report)
             report->figures[claim->right.option][claim->right.column].row;
         char error_text[LINE_BYTES] = "";
         struct error error;
-        if (tradeoffs_verify_claim(report->table, claim, &left->result, &right->result, &error))
+        if (!left || !right ||
+            tradeoffs_verify_claim(report->table, claim, &left->result, &right->result, &error))
             continue;
         error.line = claim->line;
         error.column = 1;

@@ -2,6 +2,7 @@
 #include "lab/course/experiment/tour.h"
 #include "lab/modes/explore/shared_keys.h"
 #include "lab/modes/explore/story/story.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8
@@ -59,6 +60,7 @@ void tradeoffs_open_question(struct model *model, int index)
     if (!view->has_cursor || view->question != index) {
         view->cursor = (struct tradeoffs_cell){owner->tradeoffs->selected_option, 0};
         view->is_option_chosen = view->is_column_chosen = false;
+        view->bar_number = 0;
     }
     view->shows_notes = view->awaits_notes = false;
     view->follows_cursor &= view->question == index;
@@ -142,19 +144,46 @@ static const struct explore_row *find_selected_cell_row(const struct explore *ex
 
 static struct experiment_plan make_selected_plan(const struct explore *explore)
 {
+    if (explore->tradeoffs.bar_number)
+        return explore->tradeoffs.bar_plan;
     return tradeoffs_make_tuned_plan(explore->experiment->tradeoffs, explore->tradeoffs.cursor,
                                      find_selected_cell_row(explore));
+}
+
+/* Selects the bar `index`, or the nearest one that exists. */
+static void select_chart_bar(struct explore *explore, const struct tradeoffs_report *report,
+                             int index)
+{
+    const int count = tradeoffs_count_bars(report);
+    if (!count)
+        return;
+    index = ui_max(0, ui_min(index, count - 1));
+    explore->tradeoffs.bar_number = index + 1;
+    explore->tradeoffs.bar_plan = tradeoffs_make_bar_plan(report, index);
+    explore->tradeoffs.follows_cursor = true;
+}
+
+static void move_chart_selection(struct explore *explore, int by)
+{
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+    select_chart_bar(explore, &report,
+                     tradeoffs_get_selected_bar(&report, &explore->tradeoffs) + by);
 }
 
 static void watch_selected_cell(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
+    if (explore->experiment->tradeoffs->has_chart)
+        move_chart_selection(explore, 0);
+
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
     const struct explore_position position = {.plan = make_selected_plan(explore),
                                               .tab = tradeoffs_get_tab(explore->experiment, cell),
                                               .stop = EXPERIMENT_NONE};
     const struct explore_row *row = find_selected_cell_row(explore);
-    if (row && experiment_is_still_tuning(explore->experiment, &row->plan, &row->result)) {
+    if (row && !explore->tradeoffs.bar_number &&
+        experiment_is_still_tuning(explore->experiment, &row->plan, &row->result)) {
         text_add(&TEXT_CLEARED(model->message),
                  tr(model->language, "The changes of this row are still being chosen.",
                     "이 행에 필요한 변경을 아직 찾고 있습니다."));
@@ -277,6 +306,13 @@ static void move_tradeoffs_cursor(struct model *model, int options, int columns)
     struct explore *explore = explore_get_state(model);
     const struct tradeoffs *table = explore->experiment->tradeoffs;
     struct tradeoffs_cell *cursor = &explore->tradeoffs.cursor;
+    /* A chart has no cells, so only Left and Right make the main button play the selected bar. */
+    if (table->has_chart) {
+        move_chart_selection(explore, options);
+        explore->tradeoffs.has_cursor |= options == 0;
+        return;
+    }
+
     cursor->option = ui_max(0, ui_min(cursor->option + options, table->option_count - 1));
     cursor->column = ui_max(0, ui_min(cursor->column + columns, table->column_count - 1));
     explore->tradeoffs.has_cursor = explore->tradeoffs.follows_cursor = true;
@@ -321,7 +357,12 @@ void tradeoffs_click_item(struct model *model, int32_t item)
         tradeoffs_finish_editing(model);
     if (tradeoffs_is_editing(model))
         return;
-    if (item == EXPLORE_NEXT_COLUMN) {
+    if (explore->experiment->tradeoffs->has_chart) {
+        struct tradeoffs_report report;
+        tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+        if (option >= 0 && option < tradeoffs_count_bars(&report))
+            select_chart_bar(explore, &report, option);
+    } else if (item == EXPLORE_NEXT_COLUMN) {
         view->is_column_chosen = true;
         view->cursor.column =
             (view->cursor.column + 1) % explore->experiment->tradeoffs->column_count;

@@ -3,6 +3,7 @@
 #include "lab/app/view/advice_page.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
 #define NOTES_PAGE_ROWS 12
@@ -10,6 +11,7 @@
 struct notes_page {
     struct tradeoffs_report report;
     struct advice advice; /* The caller of notes_page_init() releases it. */
+    int bar;              /* The bar of a chart whose steps these are, or EXPERIMENT_NONE. */
     char heading[EXPLORE_TEXT_BYTES];
     struct advice_page view;
 };
@@ -32,10 +34,13 @@ static void notes_page_show_option(struct notes_page *page, int option)
 {
     const struct tradeoffs *table = page->report.table;
     const enum language language = page->report.language;
-    text_printf(&TEXT(page->heading), UI_STRONG("%s:") " %s", page->report.labels[option],
-                table->options[option].use_case.in[language]);
+    if (page->bar == EXPERIMENT_NONE)
+        text_printf(&TEXT(page->heading), UI_STRONG("%s:") " %s", page->report.labels[option],
+                    table->options[option].use_case.in[language]);
+    else
+        tradeoffs_append_bar_advice_heading(&TEXT(page->heading), &page->report, page->bar);
 
-    if (page->advice.count)
+    if (page->advice.count && page->bar == EXPERIMENT_NONE)
         page->view.caution = tradeoffs_get_option_caution(&page->report, option);
     page->view.warnings = table->cautions;
     page->view.warning_count = table->caution_count;
@@ -70,7 +75,11 @@ static void notes_page_init(struct notes_page *page, const struct model *model)
                                          .has_outline = true,
                                          .get_area = notes_get_area}};
     tradeoffs_make_report(&page->report, explore_get_state(model), model->language);
-    page->advice = tradeoffs_make_advice(&page->report, view->cursor.option);
+    page->bar = tradeoffs_get_opened_bar(&page->report, view);
+    if (page->bar == EXPERIMENT_NONE)
+        page->advice = tradeoffs_make_advice(&page->report, view->cursor.option);
+    else
+        page->advice = tradeoffs_make_bar_advice(&page->report, page->bar);
 
     if (view->shows_link && view->link < page->advice.count)
         notes_page_show_link(page, view->link);
@@ -96,6 +105,8 @@ void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas)
     struct rect buttons = {area.row + area.rows + 1, area.column, 1, area.columns};
     const bool is_at_end = model->scroll >= canvas->scroll_most;
     const char *back = tr(model->language, "Back to the table", "표로 돌아가기");
+    if (page.report.table->has_chart)
+        back = tr(model->language, "Back to the chart", "차트로 돌아가기");
     if (notes_get_view(model)->shows_link)
         back = tr(model->language, "Back", "뒤로");
     if (canvas->scroll_most)
@@ -111,6 +122,8 @@ void tradeoffs_describe_notes(const struct model *model, struct text *to)
     notes_page_init(&page, model);
     if (notes_get_view(model)->shows_link)
         advice_append_text(to, &page.advice, model->language);
+    else if (page.bar != EXPERIMENT_NONE && notes_get_view(model)->bar_number)
+        tradeoffs_append_bar_settings(to, &page.report, page.bar);
     else
         tradeoffs_append_notes(to, &page.report, notes_get_view(model)->cursor.option);
     advice_release(&page.advice);
@@ -228,7 +241,7 @@ static void notes_write_markdown(FILE *file, const struct model *model)
 {
     struct notes_page page;
     notes_page_init(&page, model);
-    if (notes_get_view(model)->shows_link)
+    if (notes_get_view(model)->shows_link || page.bar != EXPERIMENT_NONE)
         advice_write_markdown(file, &page.advice, model->language);
     else
         tradeoffs_write_settings(file, &page.report, notes_get_view(model)->cursor.option);

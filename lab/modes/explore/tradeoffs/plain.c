@@ -4,6 +4,7 @@
 
 #include "lab/base/words/printable.h"
 #include "lab/modes/explore/arguments.h"
+#include "lab/modes/explore/tradeoffs/chart.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
 void tradeoffs_print_plain_choices(const struct model *model)
@@ -35,7 +36,13 @@ static void print_settings_and_notes(const struct model *model)
     int last = report.recommended_option;
     if (last == EXPERIMENT_NONE)
         last = report.table->selected_option;
-    for (int i = 0; i < report.table->option_count; i++) {
+    /* The steps of a chart's highest bar include those of all others. */
+    if (tradeoffs_count_bars(&report) > 1) {
+        tradeoffs_append_bar_settings(&TEXT_CLEARED(buffer), &report,
+                                      tradeoffs_count_bars(&report) - 2);
+        fputs(buffer, stdout);
+    }
+    for (int i = 0; !report.table->has_chart && i < report.table->option_count; i++) {
         if (i == last)
             continue;
         tradeoffs_append_settings(&TEXT_CLEARED(buffer), &report, i);

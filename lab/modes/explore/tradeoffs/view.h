@@ -78,7 +78,7 @@ enum tradeoffs_reply { TRADEOFFS_UNRECOGNIZED, TRADEOFFS_HANDLED, TRADEOFFS_CHAN
 enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *line);
 void tradeoffs_print_plain_choices(const struct model *model);
 
-/* --- Drawing (draw.c, draw_grid.c, draw_list.c) ----------------------------------------------- */
+/* --- Drawing (draw.c, draw_grid.c, draw_list.c, draw_chart.c) --------------------------------- */
 
 /* Unless `opening` is NULL, it replaces the table's own question and answer. */
 void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body,
@@ -103,6 +103,7 @@ struct tradeoffs_drawing {
  * wide. */
 int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing);
+int tradeoffs_draw_chart(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
 
 /* The box below the table or the chart (draw_box.c). Its texts may be empty. */

@@ -168,7 +168,7 @@ static void a_story_explains_its_surprising_figures(void **state)
          {"2 of 3 Sentinels up", "+ vote 1.0 s + app's switch 4.8 s", "made the app switch sooner",
           "Total downtime", "orders failed for about 13 s"}},
         {"#explore=websocket&step=try&tour=story",
-         {"60,000 users, but 8,000", "the restart emptied the queue", "need 5 threads on average"}},
+         {"nearly full at only 8,000", "the restart emptied the queue", "keep 5 threads busy"}},
         {"#explore=multiplexing&step=try", {"browsers open six"}},
         {"#explore=brokers&step=try", {"two recipients", "until a server resubscribes"}}};
 

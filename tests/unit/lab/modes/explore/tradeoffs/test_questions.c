@@ -165,20 +165,20 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     close_lab(lab);
 }
 
-static void chat_verdicts_come_before_the_limits(void **state)
+static void the_chat_recommendation_comes_before_the_bars(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
     assert_true(open_link(lab, "#explore=websocket,question=chat,online=200,every=1s,write=40ms,"
                                "room=2&step=tradeoffs"));
-    while (!shows(lab, "× messages pile up") && update_work(&lab->model))
+    while (!shows(lab, "Plan for about") && update_work(&lab->model))
         continue;
-    assert_shows(lab, "× messages pile up");
+    assert_shows(lab, "Finding the next limit...");
     assert_true(explore_is_computing(explore_get_state(&lab->model)));
     finish_frame(lab);
-    assert_shows(lab, "(threads)");
-    assert_shows(lab, "(DB pool)");
-    assert_hides(lab, "(measuring)");
+    assert_shows(lab, "4 STOMP threads");
+    assert_shows(lab, "10 DB connections");
+    assert_hides(lab, "Finding the next limit");
     close_lab(lab);
 }
 
@@ -220,7 +220,7 @@ static void a_large_chat_gets_its_recommendation_before_the_other_cells(void **s
 
     assert_answer_has(lab, "you need 5 servers");
     assert_in_range(explore->rows.simulated_events, 1, 6500000);
-    assert_string_equal(report.figures[tradeoffs_find_option(report.table, "pool")][0].text, "...");
+    assert_false(report.limits->is_done);
     close_lab(lab);
 }
 
@@ -304,23 +304,49 @@ static void the_bracket_opens_the_questions_tour_or_else_its_selected_row(void *
     close_lab(lab);
 }
 
+/* A larger heap alone only moves the bottleneck to the RAM, so that bar has two settings. */
+static void each_bar_is_the_limit_once_the_lower_ones_are_raised(void **state)
+{
+    struct lab *lab = open_chat_answer("online=5000");
+    (void)state;
+    assert_shows(lab, "▼ your 5,000");
+    assert_shows(lab, "× 3,500");
+    assert_shows(lab, "pool.setCorePoolSize(32);");
+    assert_shows(lab, "The limit rises to 8,100 users. Next to run out: Memory (heap).");
+
+    press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "-Xmx2048m");
+    assert_shows(lab, "Sec-WebSocket-Extensions");
+    assert_shows(lab, "The limit rises to 8,192 users.");
+    press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "max-connections: 9500");
+    type(lab, "i");
+    assert_shows(lab, "Tomcat's connections: The limit rises to 9,500 users.");
+    type(lab, "i");
+
+    for (int i = 0; i < CAPACITY_MAX_LIMITS; i++)
+        press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "No further setting here raises this limit.");
+    close_lab(lab);
+}
+
 /* The search first tries a larger broker cache against the busy CPU, and has to drop it again. */
 static void a_large_room_gets_only_the_change_that_helps(void **state)
 {
     struct lab *lab = open_chat_answer("online=300,every=5s,write=5ms,room=300");
     (void)state;
     assert_answer_has(lab, "one server with compression off is enough");
-    assert_shows(lab, "+ compression off");
-    assert_shows(lab, "~240 (bursts)");
-    assert_answer_has(lab, "sample.");
+    assert_shows(lab, "× ~240");
+    assert_shows(lab, "Bursts of messages");
     type(lab, "i");
+    assert_shows(lab, "+ compression off");
     assert_hides(lab, "ChannelRegistration");
     assert_shows(lab, "jakarta.servlet");
     type(lab, "i");
-    press(lab, KEY_CODE_LEFT);
+    press(lab, KEY_CODE_DOWN);
     press(lab, KEY_CODE_ENTER);
     assert_address(lab, "#explore=websocket,question=chat,online=300,every=5s,write=5ms,room=300,"
-                        "setup=needed,compression=off");
+                        "setup=stepwise,compression=off");
     close_lab(lab);
 }
 
@@ -328,7 +354,7 @@ static void a_tight_server_is_not_enough(void **state)
 {
     struct lab *lab = open_chat_answer("online=3000,cores=1,ram=1GiB,every=60s,write=5ms,room=2");
     (void)state;
-    assert_shows(lab, "! tight");
+    assert_shows(lab, "! 3,");
     assert_answer_has(lab, "2 servers with 448 MiB of heap and compression off");
     assert_hides(lab, "~");
     close_lab(lab);
@@ -368,7 +394,8 @@ int main(void)
         cmocka_unit_test(a_phone_edits_the_tapped_field),
         cmocka_unit_test(the_key_opens_the_current_tabs_question_and_then_the_next),
         cmocka_unit_test(an_included_question_carries_its_numbers_and_returns_to_its_parent),
-        cmocka_unit_test(chat_verdicts_come_before_the_limits),
+        cmocka_unit_test(the_chat_recommendation_comes_before_the_bars),
+        cmocka_unit_test(each_bar_is_the_limit_once_the_lower_ones_are_raised),
         cmocka_unit_test(a_large_room_gets_only_the_change_that_helps),
         cmocka_unit_test(a_large_chat_gets_its_recommendation_before_the_other_cells),
         cmocka_unit_test(an_answer_runs_again_only_for_other_content_numbers_or_seeds),
