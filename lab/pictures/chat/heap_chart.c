@@ -62,17 +62,23 @@ static void heap_chart_draw_column(struct canvas *canvas, struct rect area, stru
     }
 }
 
-/* The marks of full collections go on the row above the chart. Returns whether there are any. */
+/* The row above the chart has the heap's maximum, without which a nearly full heap would seem to
+ * have room left, and the marks of full collections. Returns whether there are any. */
 static bool heap_chart_draw_history(struct canvas *canvas, struct rect area,
                                     const struct heap_view *view)
 {
     bool has_full_gc = false, was_full = false;
+    int next_mark_column = 0;
     for (int column = 0; column < area.columns; column++) {
         const struct heap_slot slot = heap_chart_merge_slots(view, column, area.columns);
         heap_chart_draw_column(canvas, (struct rect){area.row, area.column + column, area.rows, 1},
                                slot);
-        if (slot.has_full_gc && !was_full)
-            shape_write_if_blank(canvas, area.row - 1, area.column + column, STYLE_BAD, "▼");
+        if (slot.has_full_gc && !was_full && column >= next_mark_column) {
+            ui_text(canvas, area.row - 1, area.column + column, 0, STYLE_BAD, "▼");
+            next_mark_column = column + 2;
+        } else {
+            ui_text(canvas, area.row - 1, area.column + column, 0, STYLE_MUTED, "╌");
+        }
         was_full = slot.has_full_gc;
         has_full_gc |= was_full;
     }
@@ -94,16 +100,25 @@ static void heap_chart_draw_legend(struct frame_context *frame, const struct loo
     if (area.rows == 1) {
         const char *both = PRINT(UI_FLOW("█") " live data  %s garbage",
                                  UI_FLOW("█") " 라이브 데이터  %s 가비지", garbage);
-        const char *all = both;
-        if (has_full_gc)
-            all = frame_context_print(frame, "%s  " UI_BAD("▼ Full GC"), both);
-        ui_text(canvas, area.row, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, all, both));
+        const char *all = both, *brief = both;
+        if (has_full_gc) {
+            all = frame_context_print(frame, "%s  %s", both,
+                                      SAY(UI_BAD("▼ full GC"), UI_BAD("▼ Full GC")));
+            brief = PRINT(UI_FLOW("█") " live %s garbage " UI_BAD("▼ full GC"),
+                          UI_FLOW("█") " 라이브 %s 가비지 " UI_BAD("▼ Full GC"), garbage);
+        }
+        ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
+                UI_FIT(area.columns, all, brief, both));
         return;
     }
 
     const int bottom = area.row + area.rows - 1;
-    ui_text(canvas, area.row, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, full_gc));
-    ui_text(canvas, ui_max(area.row + 1, bottom - 2), area.column, 0, STYLE_MUTED,
+    /* In the lowest chart, the pause replaces the label of the maximum. */
+    const int full_gc_row = ui_min(area.row + 1, bottom - 2);
+    if (full_gc_row > area.row || !full_gc[0])
+        ui_text(canvas, area.row, area.column, 0, STYLE_MUTED, SAY("╌ maximum", "╌ 최대 크기"));
+    ui_text(canvas, full_gc_row, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, full_gc));
+    ui_text(canvas, bottom - 1, area.column, 0, STYLE_MUTED,
             PRINT("%s garbage", "%s 가비지", garbage));
     ui_text(canvas, bottom, area.column, 0, STYLE_MUTED,
             PRINT(UI_FLOW("█") " live data: " UI_STRONG("%s"),
@@ -149,4 +164,4 @@ static void heap_chart_draw(struct frame_context *frame, unsigned side, struct c
 const struct picture picture_heap = {.name = "heap",
                                      .draw = heap_chart_draw,
                                      .has_time_axis = true,
-                                     .heights = {.full = 12, .compact = 7}};
+                                     .heights = {.full = 11, .compact = 7}};

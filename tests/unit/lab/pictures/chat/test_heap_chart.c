@@ -14,6 +14,8 @@ static void young_collections_make_teeth_without_marks(void **unused)
     draw_picture_at_all_sizes();
     expect_text("heap: 100 MiB");
     expect_text("garbage");
+    draw_picture(78, 11);
+    expect_text("╌╌╌  ╌ maximum");
     assert_true(read_metric("chat.gc_count") >= 7);
     assert_text_count(0, "▼");
 }
@@ -30,6 +32,8 @@ static void each_full_collection_of_the_last_20_s_has_a_mark(void **unused)
     expect_text("full GC: 24 ms pause");
     /* The legend has one more mark. */
     assert_text_count((int)(read_metric("chat.gc_full_count") - earlier) + 1, "▼");
+    draw_picture(38, 7);
+    expect_text("▼ full GC");
 
     run_until(51000);
     draw_picture(114, 12);
