@@ -132,6 +132,22 @@ def compare_reuse(answer: Json, easier: Json) -> Iterator[str]:
             yield f"{option} gets slower"
 
 
+def check_snapshots(answer: Json, _: Numbers) -> Iterator[str]:
+    for option, interval in (("1s", 1), ("60s", 60), ("300s", 300)):
+        if get_cells(answer, option)["lost"]["value"] < (interval - 1) * SECOND:
+            yield f"{option} loses less than its interval"
+    if get_cells(answer, "aof")["lost"]["value"] >= get_cells(answer, "60s")["lost"]["value"]:
+        yield "the recommended AOF loses no less than a snapshot every minute"
+
+
+def compare_snapshots(answer: Json, easier: Json) -> Iterator[str]:
+    """Redis checks its save rules in whole seconds, so a loss may vary by that much."""
+    for option in list_options(answer):
+        before, after = (get_cells(each, option)["lost"]["value"] for each in (answer, easier))
+        if after > 1.05 * before + 2 * SECOND:
+            yield f"the loss of {option} grows from {before} to {after} ns"
+
+
 class Question(NamedTuple):
     experiment: str
     check: Callable[[Json, Numbers], Iterator[str]]
@@ -147,6 +163,7 @@ QUESTIONS = {
         ({"online": 100, "cores": 16, "ram": 5 * GIB, "every": 60 * SECOND, "write": MS, "room": 5}, []),
         ({"online": 500, "cores": 2, "ram": 4 * GIB, "every": 3 * SECOND, "write": 100 * MS, "room": 4}, [{"write": 80 * MS}])]),
     "size": Question("persistence", check_size, compare_size, [({"data": 10**9, "ram": GIB, "writes": 20}, [{"ram": 2 * GIB}])]),
+    "snapshots": Question("persistence", check_snapshots, compare_snapshots, [({"data": 10**8, "writes": 10}, [{"data": 10**7}])]),
     "reuse": Question("keep-alive", check_reuse, compare_reuse, [({"roundtrip": 30 * MS, "requests": 10}, [{"roundtrip": MS}])]),
 }
 

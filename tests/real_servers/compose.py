@@ -183,6 +183,8 @@ class ComposeReader(Reader):
         if added := re.match(r"Add `(.+?)` to the end of `command:`", step.place):
             if not self.compose.command:
                 self.compose.command = expect_match(r"edit with `command: (.+?)`", self._covers)[1]
+            if replaced := re.search(r"instead of any `(.+?)`", step.place):
+                self.compose.command = re.sub(rf" ?{replaced[1]}( \d+)+", "", self.compose.command)
             self.compose.command += f" {added[1]}"
         if removed := re.match(r"Remove `(.+?)` from `command:`", step.place):
             self.compose.command = self.compose.command.replace(removed[1], "")
@@ -193,6 +195,8 @@ class ComposeReader(Reader):
             return False
         if "starts with redis-server or a flag" in step.expect:
             return not re.search(r"command:\n *- (?!redis-server\n|--)", output)
+        if "--appendonly has the value that step 1 showed" in step.expect:
+            return (find_value("--appendonly", output) or "no") == find_value("appendonly", self.outputs[step.block, 1])
         if earlier := self.SAME_KEYS.get((step.block, step.number)):
             return count_keys(output) >= count_keys(self.outputs[earlier])
         if "`Avail` is at least five times" in step.expect:

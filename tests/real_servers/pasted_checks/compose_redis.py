@@ -244,6 +244,30 @@ def settings_that_differ_from_the_flags_prevent_a_restart(workspace: Workspace, 
         expect_stop(compose, read_blocks(lab.program, block), (block, 2), restart=live == "yes")
 
 
+@followed("compose", "redis-save-rule", "compose-aof")
+def a_save_rule_replaces_the_others_and_takes_snapshots(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
+    answer = lab.answer("persistence", "snapshots")
+    for option, flags, rule in (("1s", "--save 900 1", "1 1"), ("60s", "--appendonly yes", "60 1"), ("aof", "", "300 1")):
+        compose = start(workspace, build, flags)
+        ComposeReader(compose).follow(answer.steps(option))
+        compose.call("SET last 1")
+        compose.wait_for("rdb_changes_since_last_save:0" if option == "1s" else "aof_buffer_length:0")
+        compose.restart(signal.SIGKILL)
+        expect_equal(compose.call("CONFIG GET save"), f"save\n{rule}", "the rule after a restart")
+        compose.expect_keys(KEYS + 1)
+
+
+@followed("compose", "redis-save-rule")
+def a_save_rule_needs_snapshots_and_an_aof_that_matches_its_flag(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
+    steps = read_blocks(lab.program, "redis-save-rule")
+    expect_stop(start(workspace, build, '--save ""'), steps, ("redis-save-rule", 1), restart=False)
+    for flags, live in (("", "yes"), ("--appendonly yes", "no")):
+        compose = start(workspace, build, flags)
+        compose.call(f"CONFIG SET appendonly {live}")
+        compose.wait_for("aof_rewrite_scheduled:0", "aof_rewrite_in_progress:0")
+        expect_stop(compose, steps, ("redis-save-rule", 2), restart=live == "yes")
+
+
 @followed("compose", "compose-aof", "redis-snapshots")
 def a_redis_without_persistence_gets_snapshots_and_then_the_aof(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
     compose = start(workspace, build, '--save ""')

@@ -237,6 +237,36 @@ static void a_cut_line_takes_what_is_on_the_wire(void **unused)
     }
 }
 
+/* At a constant rate, the age of the oldest write at risk must agree with their number. */
+static void the_age_spans_the_writes_at_risk(void **unused)
+{
+    (void)unused;
+    static const char *const stores[] = {
+        "add store cache on redis-1 save=",
+        "add store cache on redis-1 save=\"1 1\" rdb-key-save-delay=900",
+        "add store cache on redis-1 save= appendonly=yes"};
+    for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
+        struct world *world = plain_open();
+        plain_say(world, "machine app-1");
+        plain_say(world, "machine redis-1");
+        plain_say(world, stores[i]);
+        plain_run(world, SECOND_NS);
+        assert_int_equal(plain_metric(world, "cache.at_risk_power_age"), 0);
+
+        plain_say(world, "add client one on app-1 to=cache rate=500/s arrival=constant op=set");
+        int64_t max_age_ms = 0;
+        while (world->now_ns < 6 * SECOND_NS) {
+            plain_run(world, world->now_ns + 137 * MS_NS);
+            const int64_t age_ms = plain_metric(world, "cache.at_risk_power_age") / (int64_t)MS_NS;
+            assert_true(llabs(age_ms - 2 * plain_metric(world, "cache.at_risk_power")) <= 15);
+            if (age_ms > max_age_ms)
+                max_age_ms = age_ms;
+        }
+        assert_true(max_age_ms > 800);
+        plain_close(world);
+    }
+}
+
 /* The gauge that the screens show is the one of the fault that is scheduled next. */
 static void the_next_fault_says_what_is_at_risk(void **unused)
 {
@@ -280,6 +310,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(gauges_are_what_a_fault_would_lose),
         cmocka_unit_test(without_power_it_is_what_the_start_will_miss),
         cmocka_unit_test(a_cut_line_takes_what_is_on_the_wire),
+        cmocka_unit_test(the_age_spans_the_writes_at_risk),
         cmocka_unit_test(the_next_fault_says_what_is_at_risk)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -46,6 +46,10 @@ static void an_invalid_table_reports_the_position_and_gives_no_price(void **stat
         {"price cores=2 ram=1GiB 3,50 USD 9 KRW", "p.lab:1:24: `3,50` is not an amount"},
         {"price cores=2 ram=1GiB 7 USD -9 KRW", "p.lab:1:30: `-9` is not an amount"},
         {"price 99999999999999999999 USD", "p.lab:1:7: `99999999999999999999` is not an amount"},
+        {"traffic 0.09 USD per GB", "p.lab:1:1: this traffic price is not valid"},
+        {"traffic much USD per TB", "p.lab:1:9: `much` is not an amount"},
+        {"traffic 1 USD per TB\ntraffic 2 USD per TB", "p.lab:2:1: traffic is repeated"},
+        {"traffic 90 USD per TB", "p.lab:1:1: the price table is empty"},
         {"price \"cores=2", "p.lab:1:7: "}};
     for (size_t i = 0; i < sizeof invalid_tables / sizeof *invalid_tables; i++) {
         assert_false(prices_read(&prices, "p.lab", invalid_tables[i][0]));
@@ -100,6 +104,33 @@ static void the_report_names_each_machine_and_the_source(void **state)
     assert_int_equal(setenv("OUTAGE_PRICES", "w.lab", 1), 0);
     assert_has_text(run_report(&location), "w.lab:1:1: a price entry must start with");
     unsetenv("OUTAGE_PRICES");
+    unsetenv("OUTAGE_BRIEFS");
+    place_remove(&location);
+}
+
+/* Each of 1,000 polls a second gets 359 B with TCP and IP, which is 930 GB in 30 days. */
+static void only_the_traffic_to_clients_since_the_mark_is_billed(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    write_test_file(&location, "w.lab",
+                    "machine web-1 cores=4 ram=16GiB\nmachine phones\n"
+                    "add server web on web-1 stack=tomcat service=2500us\n"
+                    "add client riders on phones to=web op=location mode=poll interval=1s "
+                    "connections=1000\n"
+                    "run 3s\nmark warm\nrun 2s\n"
+                    "expect world.traffic_per_month ~= 930GB within 1%\n"
+                    "expect world.cost == $84\nexpect world.traffic_cost == $84\n"
+                    "expect world.total_cost == $168\n"
+                    "expect web.cpu > 200%\nexpect web.cpu < 267%\n");
+    if (place_outage(&location, "run w.lab --lang en", said, sizeof said) != 0)
+        fail_msg("%s", said);
+
+    write_test_file(&location, "prices.lab", "price cores=4 ram=16GiB 84 USD 118,000 KRW\n");
+    assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
+    assert_int_not_equal(place_outage(&location, "run w.lab --lang en", said, sizeof said), 0);
+    assert_has_text(said, "expected world.total_cost");
+    assert_null(strstr(said, "expected world.cost"));
     unsetenv("OUTAGE_BRIEFS");
     place_remove(&location);
 }
@@ -174,6 +205,7 @@ int main(void)
         cmocka_unit_test(a_machine_costs_the_cheapest_row_that_fits_it),
         cmocka_unit_test(an_invalid_table_reports_the_position_and_gives_no_price),
         cmocka_unit_test(the_report_names_each_machine_and_the_source),
+        cmocka_unit_test(only_the_traffic_to_clients_since_the_mark_is_billed),
         cmocka_unit_test(the_cost_in_the_diagram_follows_each_edit),
         cmocka_unit_test(without_a_price_table_no_cost_is_shown),
     };
