@@ -51,7 +51,7 @@
 - id: replica
   verdict: partly
   run: "#explore=replication,question=failover&step=tradeoffs"
-  figures: {lost: "replica:lost", alone: "replica:host", sentinel: "sentinel:host"}
+  figures: {alone: "replica:host", sentinel: "sentinel:host", lost: "replica:lost"}
   expect: ["lost == 0", "alone == down", "sentinel < 20s"]
   en:
     claim: "A replica makes Redis highly available."

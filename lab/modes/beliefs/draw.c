@@ -51,7 +51,11 @@ void beliefs_describe_row(const struct model *model, int index, struct choice_ro
 
     /* A tick beside a claim would read as "this is true", so the row names only the verdict. */
     text_add(&TEXT(row->mark), UI_MUTED("●"));
-    text_add(&TEXT(row->tag), belief_get_verdict_label(belief->verdict, model->language));
+    const char *verdict = belief_get_verdict_label(belief->verdict, model->language);
+    if (model->columns < CANVAS_PHONE_COLUMNS)
+        text_add(&TEXT(row->note), verdict);
+    else
+        text_add(&TEXT(row->tag), verdict);
 }
 
 void beliefs_describe_choice(const struct model *model, int index, struct choice_row *row)
@@ -139,12 +143,11 @@ static void beliefs_draw_question(const struct model *model, struct canvas *canv
                                              .question = claim,
                                              .choices = &list});
 
-    struct ui_button buttons[] = {
-        {"Enter", question_box_get_button_label(false, model->language), .primary = true},
-        {"Esc", .label = tr(model->language, "List", "목록")}};
+    struct ui_button button = {"Enter", question_box_get_button_label(false, model->language),
+                               .primary = true};
     if (list.selected != CHOICE_NONE)
-        buttons[0].label = tr(model->language, "See the verdict", "판정 보기");
-    button_row_draw(canvas, buttons, 1 + canvas->phone);
+        button.label = tr(model->language, "See the verdict", "판정 보기");
+    button_row_draw(canvas, &button, 1);
 }
 
 static void beliefs_draw_verdict(const struct model *model, struct canvas *canvas, struct rect body,

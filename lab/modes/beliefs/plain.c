@@ -29,8 +29,8 @@ void beliefs_describe_screen(const struct model *model, struct text *to)
         struct choice_row row = {0};
         list.describe(model, i, &row);
         text_printf(&text, "\n%3d  %s", i + 1, row.label);
-        if (row.tag[0])
-            text_printf(&text, " (%s)", row.tag);
+        if (row.tag[0] || row.note[0])
+            text_printf(&text, " (%s%s)", row.tag, row.note);
     }
     ui_unstyled(plain, sizeof plain, styled);
     text_printf(to, "%s\n", plain);

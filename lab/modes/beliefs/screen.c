@@ -284,13 +284,31 @@ static void beliefs_return_from_run(struct model *model, uint64_t number)
         beliefs_open(model, number);
 }
 
+/* A phone shows one column at a time, so the one with the belief's first figure is selected. */
+static void beliefs_open_answer(struct model *model, const struct common_belief *belief)
+{
+    struct explore *explore = explore_get_state(model);
+    tradeoffs_open_question(model, questions_find_selected(explore->experiment));
+
+    const struct tradeoffs *table = explore->experiment->tradeoffs;
+    struct tradeoffs_cell cell;
+    enum tradeoffs_fact fact;
+    if (!table || !belief->figure_count ||
+        !tradeoffs_parse_cell(table, belief->figures[0].source, &cell, &fact) ||
+        cell.column >= table->column_count)
+        return;
+    explore->tradeoffs.cursor.column = cell.column;
+    explore->tradeoffs.is_column_chosen = true;
+}
+
 void beliefs_open_run(struct model *model)
 {
     static const struct words origin_label = {{"back to the belief", "통념으로"}};
     static const struct words next_label = {{"Back to the belief", "통념으로 돌아가기"}};
     const uint64_t number = (uint64_t)beliefs_get_round(model)->index + 1;
+    const struct common_belief *belief = beliefs_get_shown(model);
     struct belief_request run;
-    belief_make_request(&run, beliefs_get_shown(model), "");
+    belief_make_request(&run, belief, "");
     if (!explore_open_from_request(model, &run.request))
         return;
     origin_push(model, (struct screen_origin){beliefs_return_from_run, number, &origin_label});
@@ -306,7 +324,7 @@ void beliefs_open_run(struct model *model)
     explore->host = host;
     explore->leads_to_path = false;
     if (run.opens_answer)
-        tradeoffs_open_question(model, questions_find_selected(explore->experiment));
+        beliefs_open_answer(model, belief);
 }
 
 static void beliefs_stop_computing(struct model *model)
