@@ -159,6 +159,10 @@ static const struct scene scenes[] = {
     {"experiment", .keys = "i"},
     {"experiment", .address = "#explore=lost-update"},
 
+    {"beliefs", BUTTON_IN_ROW, .address = "#list=beliefs&step=stateless"},
+    {"beliefs", BUTTON_IN_ROW, .keys = "1\n"},
+    {"beliefs", BUTTON_IN_ROW, .address = "#list=beliefs"},
+
     {"briefs", .address = "#", .keys = "d"},
     {"level", BUTTON_IN_ROW, .address = "#grow-a-chat"},
     {"level", BUTTON_IN_ROW, .keys = "e"},

@@ -110,7 +110,7 @@ static void a_phone_switches_with_a_tap(void **state)
     page_click_on(lab, "Topics");
     assert_hides(lab, "6 Key-value store");
     type(lab, "g");
-    page_click_on(lab, "plan by chapter");
+    page_click_on(lab, "p chapters");
     page_click_on(lab, "Chat");
     assert_plan(lab, "09-connections 11-second-server");
     close_lab(lab);

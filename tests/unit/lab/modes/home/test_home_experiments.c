@@ -120,6 +120,8 @@ static void keys_select_and_open_each_topic(void **state)
         press(lab, KEY_CODE_ESCAPE);
         press(lab, KEY_CODE_DOWN);
     }
+    assert_shows(lab, "True or false?");
+    press(lab, KEY_CODE_DOWN);
     assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, 16));
     close_lab(lab);
 }

@@ -87,7 +87,7 @@ static void every_row_fits_and_has_a_panel(void **state)
     home_mark_drill_passed(&lab->model, 5, true);
     const struct topics_list lists[] = {topics_list_rows(&lab->model),
                                         topics_list_practice(&lab->model)};
-    assert_int_equal(lists[0].count, 1 + 7 + 2);
+    assert_int_equal(lists[0].count, 1 + 7 + 3);
     assert_int_equal(lists[1].count, 6 + 6);
 
     for (size_t i = 0; i < LANGUAGES * sizeof sizes / sizeof *sizes; i++) {
