@@ -103,7 +103,7 @@ static void each_reason_is_two_whole_sentences(void **state)
     for (int i = 0; i < beliefs->list.count * LANGUAGES; i++) {
         char reason[BELIEF_TEXT_BYTES] = "";
         belief_append_reason(&TEXT(reason), &beliefs->list.items[i / LANGUAGES],
-                             &beliefs->results[i / LANGUAGES], i % LANGUAGES);
+                             &beliefs->results[i / LANGUAGES], (enum language)(i % LANGUAGES));
         const char *second = strstr(reason, ". ");
         if (!second || strstr(second + 1, ". ") || strchr(reason, '{') || strstr(reason, "..."))
             fail_msg("%s", reason);
