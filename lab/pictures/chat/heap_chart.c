@@ -89,7 +89,7 @@ static void heap_chart_draw_legend(struct frame_context *frame, const struct loo
                                    struct canvas *canvas, struct rect area, bool has_full_gc)
 {
     const uint64_t live = snapshot->walls.memory.heap_live;
-    const char *garbage = UI_LINE("█");
+    const char *garbage = UI_LINE("■");
     if (canvas->flat)
         garbage = UI_LINE("░");
     const char *full_gc = "";
@@ -98,14 +98,14 @@ static void heap_chart_draw_legend(struct frame_context *frame, const struct loo
                         (int)(snapshot->heap.full_pause_ns / MS_NS));
 
     if (area.rows == 1) {
-        const char *both = PRINT(UI_FLOW("█") " live data  %s garbage",
-                                 UI_FLOW("█") " 라이브 데이터  %s 가비지", garbage);
+        const char *both = PRINT(UI_FLOW("■") " live data  %s garbage",
+                                 UI_FLOW("■") " 라이브 데이터  %s 가비지", garbage);
         const char *all = both, *brief = both;
         if (has_full_gc) {
             all = frame_context_print(frame, "%s  %s", both,
                                       SAY(UI_BAD("▼ full GC"), UI_BAD("▼ Full GC")));
-            brief = PRINT(UI_FLOW("█") " live %s garbage " UI_BAD("▼ full GC"),
-                          UI_FLOW("█") " 라이브 %s 가비지 " UI_BAD("▼ Full GC"), garbage);
+            brief = PRINT(UI_FLOW("■") " live %s garbage " UI_BAD("▼ full GC"),
+                          UI_FLOW("■") " 라이브 %s 가비지 " UI_BAD("▼ Full GC"), garbage);
         }
         ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
                 UI_FIT(area.columns, all, brief, both));
@@ -121,8 +121,8 @@ static void heap_chart_draw_legend(struct frame_context *frame, const struct loo
     ui_text(canvas, bottom - 1, area.column, 0, STYLE_MUTED,
             PRINT("%s garbage", "%s 가비지", garbage));
     ui_text(canvas, bottom, area.column, 0, STYLE_MUTED,
-            PRINT(UI_FLOW("█") " live data: " UI_STRONG("%s"),
-                  UI_FLOW("█") " 라이브 데이터: " UI_STRONG("%s"),
+            PRINT(UI_FLOW("■") " live data: " UI_STRONG("%s"),
+                  UI_FLOW("■") " 라이브 데이터: " UI_STRONG("%s"),
                   heap_chart_format_size(frame, live)));
 }
 
