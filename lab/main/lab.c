@@ -17,6 +17,7 @@
 #include "lab/app/building/building.h"
 #include "lab/modes/lesson/flow/save.h"
 #include "lab/app/plain/plain.h"
+#include "lab/course/beliefs/beliefs.h"
 #include "lab/tools/serve/serve.h"
 #include "lab/session/link.h"
 #include "lab/modes/lesson/flow/reload.h"
@@ -153,15 +154,23 @@ static int run_screen(struct app *app, const struct lab_options *options)
     return screen_loop_run(screen);
 }
 
+/* Of the lists that have an address, only that of the beliefs opens in --plain. */
+static bool opens_list(const struct address *address, const struct lab_options *options)
+{
+    if (options->plain)
+        return strcmp(address->list, BELIEFS_NAME) == 0;
+    return address->list[0] != '\0';
+}
+
 /* On a screen a wrong address leads home, where the message is read. */
 static bool open_first(struct model *model, const struct lab_options *options,
                        const struct address *address, bool language_told)
 {
     bool home =
-        !options->open && (address ? !address->run && !address->explore[0] && !address->meets &&
-                                         !address->name[0] && !address->embed &&
-                                         !address->drill[0] && (!address->list[0] || options->plain)
-                                   : !options->file);
+        !options->open &&
+        (address ? !address->run && !address->explore[0] && !address->meets && !address->name[0] &&
+                       !address->embed && !address->drill[0] && !opens_list(address, options)
+                 : !options->file);
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);

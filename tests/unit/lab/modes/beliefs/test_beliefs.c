@@ -129,6 +129,18 @@ static void a_finger_can_guess_and_watch(void **unused)
     close_lab(lab);
 }
 
+static void a_link_opens_a_belief_in_plain_mode(void **state)
+{
+    char output[ANSWER_BYTES];
+    place_outage(*state, "--plain --lang en '" STATELESS "' <<END\n3\nw\n\nlist\nq\nEND\n", output,
+                 sizeof output);
+    assert_contains(output, "You guessed right: False");
+    assert_contains(output, "finishes in 701 ms");
+    assert_contains(output, "Handshakes");
+    assert_contains(output, "12/14  HTTP/1.1 reuses");
+    assert_contains(output, "needs a new connection. (False)");
+}
+
 static void a_meeting_keeps_its_own_guesses_and_records_the_verdicts(void **state)
 {
     struct lab *lab = start_with_progress(*state, LANGUAGE_EN);
@@ -200,6 +212,7 @@ int main(void)
         cmocka_unit_test(escape_and_back_return_from_the_run),
         WITH_FOLDER(home_resumes_after_a_restart_and_the_end_leads_to_the_path),
         cmocka_unit_test(a_finger_can_guess_and_watch),
+        WITH_FOLDER(a_link_opens_a_belief_in_plain_mode),
         WITH_FOLDER(a_meeting_keeps_its_own_guesses_and_records_the_verdicts),
         WITH_FOLDER(a_run_does_not_cost_a_meeting_its_takeaways)};
     return cmocka_run_group_tests(tests, NULL, NULL);
