@@ -21,11 +21,17 @@ static bool is_too_early_for_caption(const struct player *player,
            player->shown_ns < plan_get_last_fault_ns(past) + FIRST_EFFECTS_NS;
 }
 
+static bool is_short_run(const struct player *player)
+{
+    const struct experiment_plan *plan = &player->rows[0]->run.plan;
+    return player->is_clip ||
+           plan_get_end_ns(player->experiment, plan) <= plan_get_last_fault_ns(plan) + SHORT_RUN_NS;
+}
+
 static struct caption_offer make_caption_offer(const struct player *player,
                                                const struct explore_caption *caption,
                                                enum language language)
 {
-    const struct experiment_plan *plan = &player->rows[0]->run.plan;
     char words[sizeof caption->headline + sizeof caption->detail] = "";
     text_printf(&TEXT(words), "%s %s", caption->headline, caption->detail);
 
@@ -34,8 +40,7 @@ static struct caption_offer make_caption_offer(const struct player *player,
         .reading_ns = caption_hold_compute_reading_ns(words, language == LANGUAGE_KO),
         .now_ns = player->pace.played_ns,
         .awaits_result = player_awaits_result(player),
-        .is_short_run = player->is_clip || plan_get_end_ns(player->experiment, plan) <=
-                                               plan_get_last_fault_ns(plan) + SHORT_RUN_NS};
+        .must_be_first = !caption->source || is_short_run(player)};
 
     /* The figures of an authored caption may also change their units. */
     if (caption->source)

@@ -64,7 +64,8 @@ def wait_for_redundancy(replica: Machine, sentinels: list[Machine]) -> None:
 def warned_setting(answer: Answer) -> tuple[str, int]:
     """Returns the warning's setting, and the replicas of a reader who follows it: the table's, unless it asks for two."""
     in_table = len(Script(recommended_cell(answer, "host")["script"]).of_kind("store")) - 1
-    return expect_match(r"min-replicas-\S+ \d+", answer.warning)[0], 2 if "With two replicas" in answer.warning else in_table
+    caution = answer.json["cautions"][0]
+    return expect_match(r"min-replicas-\S+ \d+", caution)[0], 2 if "With two replicas" in caution else in_table
 
 
 @pasted("replication")

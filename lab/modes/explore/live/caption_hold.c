@@ -10,12 +10,14 @@
 #define ENGLISH_WORD_NS (300 * MS_NS) /* This is 200 words a minute. */
 #define KOREAN_WORD_NS  (400 * MS_NS) /* A Korean word includes its particles and endings. */
 
-#define STEADY_NS   (500 * MS_NS)   /* A later caption must have applied for this long. */
-#define RETURN_NS   (3 * SECOND_NS) /* So must one that was shown before, or two would alternate. */
-#define OUTDATED_NS (1500 * MS_NS)  /* A caption that has been read outlives its state this long.  \
-                                     */
-#define NARRATION_NS (12 * SECOND_NS) /* All captions before a result are read within this time.   \
-                                       */
+#define STEADY_NS (500 * MS_NS)   /* A later caption must have applied for this long. */
+#define RETURN_NS (3 * SECOND_NS) /* So must one that was shown before, or two would alternate. */
+#define OUTDATED_NS                                                                                \
+    (1500 * MS_NS) /* A caption that has been read outlives its state this long.                   \
+                    */
+#define NARRATION_NS                                                                               \
+    (12 * SECOND_NS) /* All captions before a result are read within this time.                    \
+                      */
 
 uint64_t caption_hold_compute_reading_ns(const char *text, bool is_korean)
 {
@@ -54,7 +56,7 @@ static bool caption_hold_accepts(const struct caption_hold *hold, const struct c
     if (hold->shown_count == 0)
         return true;
     if (offer->awaits_result &&
-        (offer->is_short_run || offer->now_ns + offer->reading_ns > hold->first_ns + NARRATION_NS))
+        (offer->must_be_first || offer->now_ns + offer->reading_ns > hold->first_ns + NARRATION_NS))
         return false;
 
     const uint64_t steady_ns = offer->now_ns - hold->offered_since_ns;

@@ -18,7 +18,7 @@ struct caption_offer {
     uint64_t reading_ns;
     uint64_t now_ns;
     bool awaits_result; /* A result will replace the caption, so each one delays that result. */
-    bool is_short_run;
+    bool must_be_first; /* It may not follow another caption before that result. */
 };
 
 /* A zeroed hold has shown nothing. */

@@ -69,7 +69,7 @@ static void an_outdated_caption_disappears_if_no_other_may_follow(void **state)
 {
     (void)state;
     assert_string_equal(show_offers("aaaaaaabbbbb", (struct caption_offer){.awaits_result = true,
-                                                                           .is_short_run = true}),
+                                                                           .must_be_first = true}),
                         "aaaaaaaaa---");
     assert_string_equal(
         show_offers("aaaaaaaaaaaaaaaaaaaabbbbb", (struct caption_offer){.awaits_result = true}),
