@@ -1,6 +1,7 @@
 /* `view: disk` and `view: page-cache` show which acknowledged writes are not on disk yet. */
 #include "lab/app/numbers/figures.h"
 #include "lab/pictures/shapes.h"
+#include "lab/session/snapshot/text_settings.h"
 #include "lab/session/guess.h"
 #include "sim/redis/store.h"
 
@@ -260,6 +261,14 @@ static bool has_saved_snapshot(const struct frame_context *frame, const struct p
            read_metric_before_fault(frame, view->redis, "rdb_saves") > 0;
 }
 
+/* The file stays on the disk after the AOF is turned off, but a restart no longer loads it. */
+static bool has_only_unused_aof(const struct frame_context *frame, const struct persistence *view)
+{
+    return !view->has_aof && had_aof_at_fault(frame, 0, view->redis->name) &&
+           !has_saved_snapshot(frame, view) &&
+           look_setting(view->snapshot, view->redis, "save") == TEXT_SETTING_EMPTIED;
+}
+
 static const char *get_persistence_file_name(const struct frame_context *frame,
                                              const struct persistence *view, int columns)
 {
@@ -323,6 +332,8 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
         /* The AOF is not empty, but each of its writes timed out before the reply. */
         box.lines[0] = SAY("0 acknowledged", "성공 응답 0건");
         box.short_lines[0] = SAY("0 acked", "성공 0건");
+    } else if (has_only_unused_aof(frame, view)) {
+        box.lines[0] = SAY(UI_WARN("AOF ignored"), UI_WARN("AOF 무시됨"));
     } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
         box.lines[0] = SAY("older data", "기존 데이터");
         box.short_lines[0] = SAY("0 new", "신규 0건");
