@@ -363,6 +363,17 @@ static bool finish_tour_guess(struct experiment_loader *loader, struct tour_gues
     return true;
 }
 
+/* The chart replaces a stop's rows, because their bars would look like further limits. */
+static void hide_rows_beside_chart(struct experiment_tour *tour)
+{
+    const int end = tour->stop_count - (tour->ending != TOUR_ENDS_FREELY);
+    for (int i = tour->bars[0].stop; tour->bar_count && i < end; i++) {
+        struct experiment_stop *stop = &tour->stops[i];
+        stop->tab = stop->next_control = stop->next_value = EXPERIMENT_NONE;
+        stop->revealed.controls = 0;
+    }
+}
+
 bool loader_finish_story(struct experiment_loader *loader)
 {
     struct experiment_tour *tour = loader_get_tour(loader);
@@ -376,6 +387,7 @@ bool loader_finish_story(struct experiment_loader *loader)
         last->moment_ns = tour->responses[0]->moment_ns;
     }
 
+    hide_rows_beside_chart(tour);
     for (int i = 0; i < tour->stop_count; i++)
         if (tour->stops[i].guess.name && !finish_tour_guess(loader, &tour->stops[i].guess))
             return false;

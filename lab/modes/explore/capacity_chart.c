@@ -103,8 +103,7 @@ static void capacity_chart_draw_bar(struct canvas *canvas, struct rect area,
     const int figure_start =
         ui_right(canvas, area.row, area.column + ui_min(columns.figure_end, area.columns),
                  figure_style, bar->figure);
-    ui_text_ellipsis(canvas, area.row, area.column + 1, figure_start - area.column - 2, label_style,
-                     bar->label);
+    ui_text_ellipsis(canvas, area.row, area.column + 1, figure_start - 1, label_style, bar->label);
     if (chart->first_item)
         canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
                     (struct spot){SPOT_ITEM, chart->first_item + index});

@@ -108,7 +108,8 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     int row = draw_question_and_answer(drawing) +
               (!drawing->is_compact || (canvas->phone && !has_fields));
     if (has_fields)
-        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
+        row = tradeoffs_draw_fields(drawing, row) +
+              (!drawing->is_compact || !(conditions || report->table->has_chart));
     if (conditions)
         row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
     drawing->top = row + (canvas->large && !drawing->is_compact);

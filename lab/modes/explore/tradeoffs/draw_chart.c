@@ -4,7 +4,7 @@
 #include "lab/modes/explore/tradeoffs/view.h"
 
 /* These rows are reserved while bars arrive, so that the box rarely moves. */
-#define CHART_USUAL_BARS 5
+#define CHART_USUAL_BARS 6
 
 static int chart_choose_bar_rows(const struct tradeoffs_drawing *drawing)
 {
