@@ -17,10 +17,8 @@
 
 #define CAPACITY_MAX_USERS 200000
 /* A resource is named as the cause of a failure only from this utilization on. */
-#define CAPACITY_SATURATED 0.8
-/* A cap below Tomcat's default would also turn away ordinary HTTP clients. */
-#define CAPACITY_MIN_CONNECTION_CAP 8192
-#define CAPACITY_MAX_LIMITS         8
+#define CAPACITY_SATURATED  0.8
+#define CAPACITY_MAX_LIMITS 8
 
 enum capacity_outcome {
     CAPACITY_KEEPS_UP,
@@ -133,6 +131,9 @@ uint64_t capacity_search_count_servers(const struct capacity_search *search);
 /* Returns the limit that each server needs so that its share of the users leaves a third free. */
 uint64_t capacity_add_headroom(uint64_t users, uint64_t servers);
 uint64_t capacity_count_servers(uint64_t users, uint64_t limit);
+
+/* Returns a connection limit at which a server turns users away before it reaches this limit. */
+uint64_t capacity_get_connection_cap(uint64_t limit, enum capacity_cause cause);
 
 /* Keeps two significant digits, because further digits of a limit are noise. */
 uint64_t capacity_round_down(uint64_t users);

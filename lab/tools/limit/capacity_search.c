@@ -6,6 +6,8 @@
 #define ESTIMATED_TRIALS 6
 /* With fewer users than this, one unlucky burst can fail a trial far below the estimate. */
 #define FEW_USERS 2000
+/* A cap below Tomcat's default would also turn away ordinary HTTP clients. */
+#define MIN_CONNECTION_CAP 8192
 
 const char *capacity_get_cause_name(enum capacity_cause cause)
 {
@@ -158,11 +160,18 @@ void capacity_search_record(struct capacity_search *search, const struct capacit
     search->is_done = search->next_users == 0;
 }
 
+uint64_t capacity_get_connection_cap(uint64_t limit, enum capacity_cause cause)
+{
+    /* Real servers held about 6% fewer users than the simulated ones. */
+    if (cause != CAPACITY_CONNECTIONS)
+        limit = capacity_round_down(limit - limit / 10);
+    return max_u64(MIN_CONNECTION_CAP, limit);
+}
+
 uint64_t capacity_search_get_connection_cap(const struct capacity_search *search)
 {
-    uint64_t limit = capacity_search_get_limit(search);
-    /* Real servers held about 6% fewer users than the simulated ones. */
-    if (!search->failed.users || search->failed.cause != CAPACITY_CONNECTIONS)
-        limit = capacity_round_down(limit - limit / 10);
-    return max_u64(CAPACITY_MIN_CONNECTION_CAP, limit);
+    enum capacity_cause cause = CAPACITY_CAUSES;
+    if (search->failed.users)
+        cause = search->failed.cause;
+    return capacity_get_connection_cap(capacity_search_get_limit(search), cause);
 }

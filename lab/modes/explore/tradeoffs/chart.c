@@ -4,8 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "sim/engine/minmax.h"
-
 int tradeoffs_count_bars(const struct tradeoffs_report *report)
 {
     if (!report->limits)
@@ -49,11 +47,11 @@ static struct tradeoffs_figure chart_make_figure(const struct capacity_limits *l
     return figure;
 }
 
-/* The server accepts as many users as the next limit allows, and turns further ones away. */
+/* The server turns users away before they reach the next limit. */
 static uint64_t chart_get_connection_cap(const struct capacity_limits *limits, int index)
 {
-    return max_u64(CAPACITY_MIN_CONNECTION_CAP,
-                   limits->items[ui_min(index + 1, limits->count - 1)].users);
+    const struct capacity_limit *next = &limits->items[ui_min(index + 1, limits->count - 1)];
+    return capacity_get_connection_cap(next->users, next->cause);
 }
 
 static void chart_list_settings(struct tradeoffs_bar *bar, const struct tradeoffs_report *report,

@@ -183,6 +183,31 @@ static void a_story_explains_its_surprising_figures(void **state)
     }
 }
 
+static void the_websocket_story_adds_its_bars_and_answers_the_chosen_guess(void **state)
+{
+    (void)state;
+    static const char *const replies[][2] = {{"1", "only memory counts"},
+                                             {"3", "a busy thread uses the CPU"}};
+    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
+        struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+        assert_true(open_link(lab, "#explore=websocket&step=try&tour=story"));
+        skip_animation(lab);
+        assert_shows(lab, "Memory (estimate)");
+        press(lab, KEY_CODE_ENTER);
+        assert_hides(lab, "Memory (measured)");
+        skip_animation(lab);
+        assert_shows(lab, "Memory (measured)");
+
+        press_until_story_shows(lab, "Your guess");
+        type(lab, replies[i][0]);
+        press(lab, KEY_CODE_ENTER);
+        assert_hides(lab, "3,500");
+        press_until_story_shows(lab, "3,500");
+        assert_shows(lab, replies[i][1]);
+        close_lab(lab);
+    }
+}
+
 static void home_shows_the_whole_title_of_each_step(void **state)
 {
     (void)state;
@@ -373,6 +398,7 @@ int main(void)
         cmocka_unit_test(a_story_explains_its_surprising_figures),
         cmocka_unit_test(a_reload_keeps_the_step_and_the_chosen_fix),
         cmocka_unit_test(a_phone_first_shows_what_decides_an_answer),
+        cmocka_unit_test(the_websocket_story_adds_its_bars_and_answers_the_chosen_guess),
         cmocka_unit_test(home_shows_the_whole_title_of_each_step),
         copied_data_test(the_checker_names_each_limit_that_is_exceeded),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),

@@ -319,9 +319,9 @@ static void each_bar_is_the_limit_once_the_lower_ones_are_raised(void **state)
     assert_shows(lab, "Sec-WebSocket-Extensions");
     assert_shows(lab, "The limit rises to 8,192 users.");
     press(lab, KEY_CODE_DOWN);
-    assert_shows(lab, "max-connections: 9500");
+    assert_shows(lab, "max-connections: 8500");
     type(lab, "i");
-    assert_shows(lab, "Tomcat's connections: The limit rises to 9,500 users.");
+    assert_shows(lab, "Tomcat's connections: The limit rises to about 9,500 users.");
     type(lab, "i");
 
     for (int i = 0; i < CAPACITY_MAX_LIMITS; i++)
@@ -344,6 +344,7 @@ static void a_large_room_gets_only_the_change_that_helps(void **state)
     assert_shows(lab, "jakarta.servlet");
     type(lab, "i");
     press(lab, KEY_CODE_DOWN);
+    press(lab, KEY_CODE_LEFT);
     press(lab, KEY_CODE_ENTER);
     assert_address(lab, "#explore=websocket,question=chat,online=300,every=5s,write=5ms,room=300,"
                         "setup=stepwise,compression=off");
