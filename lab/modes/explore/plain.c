@@ -73,7 +73,8 @@ void explore_append_caption_and_table(struct text *to, const struct model *model
     struct capacity_chart chart;
     if (story_make_chart(&chart, explore_get_state(model), model->language))
         capacity_chart_append_text(to, &chart);
-    append_chart_figures(to, explore_get_state(model), model->language);
+    else
+        append_chart_figures(to, explore_get_state(model), model->language);
     explore_append_table(to, explore_get_state(model), model->language);
 }
 
