@@ -161,9 +161,13 @@ static void assert_summary_has_answers(const struct where *location)
     assert_contains(page, "2,300명");
     static const char *const in_each_topic[] = {"- **해결책**: ", "- **적용 방법**: ", "\n| --- |",
                                                 "- 결과: **",     "- 예측: A: ",       " · C: ",
-                                                "- 다음 학습: ",  "- 해설: ",          " (권장) |"};
+                                                "- 다음 학습: ",  "- 해설: "};
     for (size_t i = 0; i < sizeof in_each_topic / sizeof *in_each_topic; i++)
         assert_int_equal(count_occurrences(page, in_each_topic[i]), MEETING_LESSONS);
+    /* The chat's answer is a chart of limits, which has no recommended row. */
+    assert_int_equal(count_occurrences(page, " (권장) |"), MEETING_LESSONS - 1);
+    assert_contains(page, "| STOMP 스레드 4개 | × 3,500 | ");
+    assert_contains(page, "`pool.setCorePoolSize(32);`");
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
     assert_in_range(count_occurrences(page, "\n"), 1, MAX_SUMMARY_LINES);
     free(page);
