@@ -55,7 +55,7 @@ def check_size():
     # Only a disk that lags takes the peak beyond twice the data, as the warning says.
     for disk, exceeds in (("125MB/s", True), ("725MB/s", False)):
         table = ask("persistence", "size", "data=1GB", "writes=3000/s", "value=100KB", f"disk={disk}")
-        assert (find_cell(table, "both", "ram")["value"] > 2.1e9) == exceeds and "AOF's buffer" in table["warning"], disk
+        assert (find_cell(table, "both", "ram")["value"] > 2.1e9) == exceeds and "AOF's buffer" in table["cautions"][0], disk
     small = ask("persistence", "size", "data=20MB", "ram=1GiB", "writes=2/s")
     assert small["recommended"] == "both" and "replica" not in small["answer"], small["answer"]
     assert "replica" in ask("persistence", "size", "data=12GB", "ram=32GiB", "writes=200/s")["answer"]

@@ -27,6 +27,7 @@ static void press_and_wait(struct lab *lab, enum key_code code)
 {
     press(lab, code);
     page_wait(lab, 5 * SECOND_NS);
+    wait_for_result(lab);
 }
 
 /* Appends threads.lab to `out`, with the first `original` replaced. Returns the number of the
