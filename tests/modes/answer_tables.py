@@ -40,6 +40,13 @@ def check_layouts():
     # The table's 300 users are the small chat that one kind of server suits.
     assert ask("connection-servers", "split")["recommended"] == "combined"
 
+    # With the built-in prices, a WebSocket is the cheapest in total, and slow polling without its traffic.
+    cost = ask("taxi", "cost")
+    for column, order in (("total", ["ws", "poll", "fast"]), ("host", ["poll", "ws", "fast"])):
+        cents = [find_cell(cost, option, column)["value"] for option in order]
+        assert cents[0] < cents[1] < cents[2], f"{column}: {cents}"
+    assert cost["recommended"] == "ws"
+
 
 def check_size():
     for load, ram, reason, needed in (("data=1GB writes=20/s", "1GiB", "do not fit", "2 GiB"),

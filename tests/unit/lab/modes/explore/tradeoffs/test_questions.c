@@ -153,7 +153,7 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "[");
     assert_address(lab, "#explore=persistence,question=size,data=100MB,persistence=both");
-    type(lab, "]][");
+    type(lab, "]]][");
     assert_address(lab, "#explore=persistence,persistence=aof");
     type(lab, "]]");
     assert_shows(lab, "100 MB");
