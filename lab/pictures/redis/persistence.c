@@ -264,7 +264,7 @@ static bool has_saved_snapshot(const struct frame_context *frame, const struct p
 /* The file stays on the disk after the AOF is turned off, but a restart no longer loads it. */
 static bool has_only_unused_aof(const struct frame_context *frame, const struct persistence *view)
 {
-    return !view->has_aof && had_aof_at_fault(frame, 0, view->redis->name) &&
+    return !view->has_aof && look_number(view->snapshot, view->redis, "aof_fsyncs") > 0 &&
            !has_saved_snapshot(frame, view) &&
            look_setting(view->snapshot, view->redis, "save") == TEXT_SETTING_EMPTIED;
 }

@@ -208,6 +208,18 @@ static void the_websocket_story_adds_its_bars_and_answers_the_chosen_guess(void 
     }
 }
 
+static void an_aof_that_was_turned_off_is_not_drawn_as_saved_data(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    assert_true(open_link(
+        lab, "#explore=persistence,persistence=aof,fsync=always,e@20s,d@25s,off@35s,@40s"));
+    finish_frame(lab);
+    assert_shows(lab, "AOF ignored");
+    assert_hides(lab, "dump.rdb");
+    close_lab(lab);
+}
+
 static void home_shows_the_whole_title_of_each_step(void **state)
 {
     (void)state;
@@ -399,6 +411,7 @@ int main(void)
         cmocka_unit_test(a_reload_keeps_the_step_and_the_chosen_fix),
         cmocka_unit_test(a_phone_first_shows_what_decides_an_answer),
         cmocka_unit_test(the_websocket_story_adds_its_bars_and_answers_the_chosen_guess),
+        cmocka_unit_test(an_aof_that_was_turned_off_is_not_drawn_as_saved_data),
         cmocka_unit_test(home_shows_the_whole_title_of_each_step),
         copied_data_test(the_checker_names_each_limit_that_is_exceeded),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
