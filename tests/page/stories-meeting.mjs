@@ -100,6 +100,7 @@ export default {
     await tapWords(host, 'Change');
     await host.shows('Which answer fits?');
     await assertFits(host);
+    if (!(await host.text()).includes('Discuss it')) await tapWords(host, '↓');
     await tapWords(host, 'Discuss it');
     await tapWords(host, 'Choose');
     await host.shows('1 that you chose');

@@ -175,19 +175,22 @@ static void planner_choice_append_prompt(struct text *to, const struct model *mo
         text_printf(to, tr(model->language, " (%u to decide)", " (남은 질문 %u개)"), count);
 }
 
-/* A long question must not push its choices out of view, so it loses its opening words. The end is
- * kept, because the background usually precedes what is asked. */
+/* A long question must not push its choices out of view. It loses the background that follows its
+ * question mark, and then its opening words. */
 static int planner_choice_draw_question(const struct model *model, struct canvas *canvas,
                                         struct rect area)
 {
     char whole[CHAT_NAME_BYTES + CHAT_TEXT_BYTES + 2] = "";
     char shown[sizeof whole + sizeof "…"] = "";
     planner_question_append(&TEXT(whole), planner_choice_get_question(model));
+    const int max_rows = area.rows / 4;
+    char *mark = strrchr(whole, '?');
+    if (mark && ui_paragraph_rows(area.columns, whole) > max_rows)
+        mark[1] = 0;
     text_add(&TEXT(shown), whole);
 
     const char *rest = strchr(whole, ' ');
-    for (; rest && ui_paragraph_rows(area.columns, shown) > area.rows / 4;
-         rest = strchr(rest + 1, ' '))
+    for (; rest && ui_paragraph_rows(area.columns, shown) > max_rows; rest = strchr(rest + 1, ' '))
         text_printf(&TEXT_CLEARED(shown), "…%s", rest);
     return ui_paragraph(canvas, area, 0, STYLE_STRONG, shown);
 }

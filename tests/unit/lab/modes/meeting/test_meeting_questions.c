@@ -327,7 +327,10 @@ static void questions_are_read_in_any_layout(void **state)
     text_add(&text, "센티널은 왜 3대인가요?");
     for (int i = 0; i < 20; i++)
         text_add(&text, " 책을 읽다가 궁금해졌습니다.");
-    paste_and_accept(lab, buffer);
+    paste(lab, buffer);
+    assert_fits_everywhere(lab);
+    assert_shows(lab, "센티널은 왜 3대인가요?");
+    submit_words(lab, "1");
     assert_int_equal(plan->lesson_count, 4);
     assert_string_equal(plan->answers[3][0].name, "sentinels");
     close_lab(lab);
