@@ -195,7 +195,7 @@
 # Redis
 - untaught: >-
     data type|data structure|sorted set|ZSET|HyperLogLog|bitmap|Bloom|geospatial|geohash|quadtree|keyspace|
-    single-threaded|serializer|serialization|serialize|fragmentation|eviction policy|maxmemory-policy|LRU|LFU|naming|
+    single-threaded|serializer|serialization|fragmentation|eviction policy|maxmemory-policy|LRU|LFU|naming|
     big key|file format|gossip|penetration|write-behind|write-back|Caffeine|Ehcache|second-level|자료 구조|자료형|
     데이터 타입|비트맵|블룸|지오해시|쿼드트리|싱글 스레드|단일 스레드|직렬화|단편화|네이밍|파일 포맷|파일 구조|가십|
     관통|2차 캐시|1차 캐시, $cluster+migrate data|데이터 이관, $redis+TLS|SSL|SCAN|EXEC,
@@ -203,7 +203,7 @@
 
 # Databases
 - untaught: >-
-    composite|covering|clustered index|cardinality|normalization|normalize|denormalize|stored procedure|
+    composite|covering|selectivity|materialized|clustered index|cardinality|normalization|normalize|denormalize|stored procedure|
     full-text|collation|charset|soft delete|undo log|buffer pool|MyISAM|LSM|Merkle|GTID|Galera|group replication|
     logical replication|Patroni|ProxySQL|Flyway|Liquibase|dirty checking|persistence context|bulk|batch insert|
     multi-tenant|snapshot isolation|MVCC|Spring Batch|MyBatis|시계열|복합|커버링|클러스터드|
@@ -224,7 +224,7 @@
 - untaught: >-
     Cache-Control|ETag|browser cache|HTTP cache|build cache|CPU cache|close code|빌드 캐시|CPU 캐시|status code|
     versioning|PATCH|HPACK|frame|subprotocol|SockJS|Socket.IO|WebRTC|WebTransport|congestion|flow control|Nagle|
-    SYN flood|cipher|CLOSE_WAIT|L4|layer 4|OSI|multipart|HLS|gzip|time zone|multi-region|recommendation|shortener|
+    SYN flood|cipher|L4|layer 4|OSI|multipart|HLS|gzip|time zone|multi-region|recommendation|shortener|
     브라우저 캐|상태 코드|버저닝|프레임 구조|혼잡|흐름 제어|타임존|멀티 리전|추천 알고리즘|추천 시스템|단축 URL|
     URL 단축, TCP+UDP, upload|업로드+file|large|resume|S3|URL|size|chunk|video|파일|용량|영상, file|document|파일|
     문서+conflict|충돌, HTTP/2+server push|compression|서버 푸시|압축, $socket|$chat+send file|file transfer|share file|
@@ -240,18 +240,18 @@
 
 # The features of a product, and the other subjects of system design books
 - untaught: >-
-    emoji|attachment|thumbnail|profanity|spam|template|opt out|translation|invite|ranking|leaderboard|analytics|
+    emoji|attachment|thumbnail|profanity|spam|template|opt out|translation|invite|ranking algorithm|leaderboard|analytics|
     graph database|base62|redirect|robots.txt|DRM|DAG|codec|watermark|MapReduce|ledger|SSTable|hinted handoff|
     key-value store|back-of-the-envelope|DAU|MAU|A/B test|이모지|이모티콘|첨부|썸네일|욕설|스팸|템플릿|수신 거부|수신 동의|
-    번역|초대|공지|랭킹|리더보드|검색어|그래프 데이터베이스|그래프 DB|리다이렉|리디렉|코덱|워터마크|맵리듀스|원장|위탁|
+    번역|초대|공지|랭킹 알고리즘|리더보드|검색어|그래프 데이터베이스|그래프 DB|리다이렉|리디렉|코덱|워터마크|맵리듀스|원장|위탁|
     키-값 저장소|개략적|아카이빙|개인 정보|마스킹, $chat|$message+image|photo|video|이미지|사진|동영상|미디어,
     $chat+edit message|delete message|메시지 수정|메시지 삭제
 
 # Computer science and program design
 - untaught: >-
-    context switch|page fault|virtual memory|semaphore|time complexity|HashMap|BFS|DFS|B-tree|dependency injection|
+    context switch|page fault|virtual memory|semaphore|time complexity|HashMap|BFS|DFS|dependency injection|
     interceptor|hexagonal|DDD|monorepo|CI/CD|symmetric key|public key|컨텍스트 스위|문맥 교환|페이지 폴트|가상 메모리|
-    세마포어|시간 복잡도|B 트리|의존성 주입|인터셉터|헥사고날|애그리거트|객체 지향|디자인 패턴|대칭키|공개키|연관관계 주인,
+    세마포어|시간 복잡도|의존성 주입|인터셉터|헥사고날|애그리거트|객체 지향|디자인 패턴|대칭키|공개키|연관관계 주인,
     process|프로세스+$thread+$versus, cookie|쿠키+session|세션+$versus, container|컨테이너+VM|가상 머신, TCP+window|윈도
 
 # TERMS list equivalent names, and the pages of `outage help` that rank first for them. A term that no lesson
@@ -271,7 +271,7 @@
 - term: fsync
   pages: appendfsync fsync
 - term: page cache|페이지 캐시
-- term: RPO|recovery point objective|복구 시점 목표|백업 주기
+- term: RPO|recovery point objective|복구 시점 목표
   pages: save at_risk_power
 - term: WAL|write-ahead log|redo log|binlog|group commit|리두 로그|바이너리 로그|그룹 커밋
   pages: innodb_flush_log_at_trx_commit sync_binlog synchronous_commit

@@ -62,7 +62,7 @@ label_tests(smoke NAMED import test_serve sweep "incident_01-.*")
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
             doubled_blanks nothing_cut "(explore|map|level)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
-            live_servers redis_pictures progress_lab search search_own symptoms links long_work large_files user_mistakes world_comments
+            live_servers redis_pictures progress_lab search search_own search_results symptoms links long_work large_files user_mistakes world_comments
             topic_stories live_layout screen_chrome resume_all
             level_variations questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
 

@@ -12,6 +12,7 @@
 #include "lab/main/screens.h"
 #include "lab/modes/search/index/passage.h"
 #include "lab/modes/search/index/search.h"
+#include "lab/modes/search/index/settings.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/tui/ui/text.h"
 
@@ -19,26 +20,36 @@
 #define BEST_ROWS_PER_KIND 2
 #define RELATED_GROUP      (FOUND_ERROR + 1U)
 
-/* The command has the settings and faults of the scene that matched. */
+/* The command has the scene or the setting that matched. */
 static void append_experiment_row(struct text *text, const struct experiment *experiment,
-                                  const struct found_row *row, const char *description)
+                                  const struct found_row *row)
 {
     text_printf(text, "  outage explore %s", experiment->name);
-    if (row->kind == FOUND_ANSWER) {
-        if (row->question == questions_find_default(experiment))
-            text_add(text, " --tradeoffs");
-        else
-            text_printf(text, " --question %s", questions_get_name(experiment, row->question));
-        text_printf(text, "\n      %s\n", row->name);
-        return;
-    }
-    if (row->scene_number)
+    if (row->kind == FOUND_ANSWER && row->question == questions_find_default(experiment)) {
+        text_add(text, " --tradeoffs");
+    } else if (row->kind == FOUND_ANSWER) {
+        text_printf(text, " --question %s", questions_get_name(experiment, row->question));
+    } else if (row->scene_number) {
         plan_append_settings_and_faults(text, experiment,
                                         &experiment->scenes[row->scene_number - 1].plan, ' ');
-    text_printf(text, "\n      %s (%s)\n", row->name, description);
+    } else if (row->control_number) {
+        const struct experiment_plan plan = settings_make_plan(row, experiment);
+        plan_append_settings_and_faults(text, experiment, &plan, ' ');
+        if (row->control_number > 1 && !row->value_number)
+            text_printf(text, " --compare %s", experiment->controls[row->control_number - 1].name);
+    }
+    text_printf(text, "\n      %s\n", row->name);
 }
 
-static void append_passage(struct text *text, const struct model *model,
+static void append_belief_row(struct text *text, struct model *model, const struct found_row *row)
+{
+    text_add(text, "  outage '");
+    belief_append_address(text, &search_index_get(model)->beliefs.items[row->belief]);
+    text_printf(text, "'\n      \"%s\"\n", row->name);
+}
+
+/* Prose that lacks its sentences with figures needs the context that the screen gives it. */
+static bool append_passage(struct text *text, const struct model *model,
                            const struct found_row *row)
 {
     const struct passage *passage =
@@ -47,10 +58,13 @@ static void append_passage(struct text *text, const struct model *model,
     struct text to = TEXT(styled);
     text_printf(&to, "%s: %s%s", model_say(model, passage->section), passage->label,
                 passage->label[0] ? "\n" : "");
-    passage_append_text(&to, passage);
+    if (!passage_append_text(&to, passage))
+        return false;
+
     ui_unstyled(plain, sizeof plain, styled);
     for (char *line = plain; (line = strtok_r(line, "\n", &rest)) != NULL; line = NULL)
         text_printf(text, "      %s\n", line);
+    return true;
 }
 
 /* Related results share one heading, whatever their kind. */
@@ -59,8 +73,7 @@ static unsigned get_result_group(const struct found_row *row)
     return row->is_related ? RELATED_GROUP : row->kind;
 }
 
-static void append_result_row(struct text *text, const struct model *model,
-                              const struct found_row *row)
+static void append_result_row(struct text *text, struct model *model, const struct found_row *row)
 {
     char description[sizeof row->words];
     ui_unstyled(description, sizeof description, row->words);
@@ -68,8 +81,9 @@ static void append_result_row(struct text *text, const struct model *model,
         text_printf(text, "  outage %-20s  %s\n", home_of(model)->lessons[row->lesson]->id,
                     row->name);
     else if (row->kind <= FOUND_EXPERIMENT)
-        append_experiment_row(text, home_get_experiments(model)->items[row->experiment], row,
-                              description);
+        append_experiment_row(text, home_get_experiments(model)->items[row->experiment], row);
+    else if (row->kind == FOUND_BELIEF)
+        append_belief_row(text, model, row);
     else if (row->kind == FOUND_DRILL)
         text_printf(text, "  outage drill %-14s  %s\n",
                     home_get_drills(model)->items[row->drill].id, row->name);
@@ -80,18 +94,26 @@ static void append_result_row(struct text *text, const struct model *model,
                     row->tag->in[model->language], description);
     else
         text_printf(text, "  %s\n", description);
-    if (row->entry && row->kind <= FOUND_ANSWER && row == found_of(model)->rows)
+
+    /* Only the best result has a preview, but a claim never appears without its verdict. */
+    const bool is_best = row == found_of(model)->rows && row->kind <= FOUND_DRILL;
+    if (!is_best && row->kind != FOUND_BELIEF)
+        return;
+
+    if (row->entry)
         text_printf(text, "      %s\n", description);
-    if (row->passage_number && row == found_of(model)->rows)
-        append_passage(text, model, row);
+    const bool has_passage = row->passage_number && append_passage(text, model, row);
+    if (!row->entry && !has_passage)
+        text_printf(text, "      %s\n", description);
 }
 
-static void append_results(struct text *text, const struct model *model,
-                           const struct found *results, enum help_search_extent extent)
+static void append_results(struct text *text, struct model *model, const struct found *results,
+                           enum help_search_extent extent)
 {
     static const struct words headings[] = {[FOUND_LESSON] = {{"Lessons", "강의"}},
                                             [FOUND_ANSWER] = {{"Answers", "답변"}},
                                             [FOUND_EXPERIMENT] = {{"Try it", "실험"}},
+                                            [FOUND_BELIEF] = {{"Common beliefs", "흔한 통념"}},
                                             [FOUND_DRILL] = {{"Drills", "실습"}},
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},

@@ -31,12 +31,12 @@
     question: "Does the AOF grow forever, and what is an AOF rewrite?"
     conclusion: "The AOF grows with every write, so by default, once it has doubled and exceeds `64mb`, Redis rewrites it as a snapshot of the current data followed by new commands."
     fix: "Keep `aof-use-rdb-preamble yes`, and lower `auto-aof-rewrite-percentage` if a smaller file is worth more disk writes."
-    words: "AOF too large, BGREWRITEAOF, compact the AOF, hybrid persistence, RDB preamble, AOF file size, shrink, auto rewrite, AOF file is huge"
+    words: "AOF too large, BGREWRITEAOF, compact the AOF, hybrid persistence, RDB preamble, AOF file size, shrink, auto rewrite, AOF file is huge, AOF file growth"
   ko:
     question: "AOF 파일은 계속 커지나요? AOF 재작성은 무엇인가요?"
     conclusion: "AOF는 쓰기마다 커지므로, 기본 설정에서는 크기가 2배가 되고 `64mb`를 넘으면 Redis가 현재 데이터의 스냅샷 뒤에 새 명령을 덧붙이는 형태로 재작성합니다."
     fix: "`aof-use-rdb-preamble yes`를 유지하고, 디스크 쓰기가 늘더라도 파일을 줄이려면 `auto-aof-rewrite-percentage`를 낮추세요."
-    words: "AOF 용량, BGREWRITEAOF, AOF 압축, 하이브리드 영속화, RDB preamble, AOF 파일 크기, 리라이트, rewrite"
+    words: "AOF 용량, BGREWRITEAOF, AOF 압축, 하이브리드 영속화, RDB preamble, AOF 파일 크기, 리라이트, rewrite, AOF 파일 증가"
 
 - id: shared-disk
   run: none

@@ -86,7 +86,8 @@ static void click_overlay(struct model *model, const struct actions *actions, st
 static void open_row(struct model *model, int steps)
 {
     const struct screen *screen = model_place(model)->step ? model_place(model) : model->screen;
-    if (model_asks_line(model) || !screen->step)
+    /* A prompt takes no click on a row, unless it has drawn the rows itself. */
+    if ((model_asks_line(model) && !model->asking->draw) || !screen->step)
         return;
     for (int i = 0; i < abs(steps); i++) /* A longer step may be a page. */
         screen->step(model, steps < 0 ? -1 : 1);

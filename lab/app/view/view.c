@@ -56,6 +56,8 @@ uint32_t view_render(const struct model *model, struct canvas *canvas)
         return 0;
     }
     model->screen->draw(model, canvas);
+    if (model->asking && model->asking->draw) /* A field may draw over its screen. */
+        model->asking->draw(model, canvas);
     if (file_editor_is_open(model) && !file_editor_of(model)->console->draws_editor)
         file_editor_draw_page(model, canvas);
     if (!(model->screen->shows & SHOWS_ALONE))

@@ -9,9 +9,6 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/topics.h"
 #include "lab/course/path/home.h"
-#include "lab/tui/canvas/canvas.h"
-
-#define MORE_VALUES " ..."
 
 struct home_experiments *home_get_loaded_experiments(const struct model *model)
 {
@@ -119,22 +116,4 @@ void home_open_experiment(struct model *model, uint32_t index)
 {
     assert(index < home_get_loaded_experiments(model)->searchable_count);
     screen_enter(model, "experiment", home_get_loaded_experiments(model)->built_in_indexes[index]);
-}
-
-void home_append_experiment_teaser(struct text *to, const struct experiment *experiment,
-                                   int max_columns, enum language language)
-{
-    const struct experiment_control *control = &experiment->controls[0];
-    int count = control->value_count - control->values[control->value_count - 1].is_typed;
-    int columns = canvas_width(control->label.in[language]);
-    text_add(to, control->label.in[language]);
-    for (int i = 0; i < count; i++) {
-        const char *separator = i ? " · " : ": ", *label = control->values[i].label.in[language];
-        columns += canvas_width(separator) + canvas_width(label);
-        if (columns + (i + 1 < count ? canvas_width(MORE_VALUES) : 0) > max_columns) {
-            text_add(to, MORE_VALUES);
-            return;
-        }
-        text_printf(to, "%s%s", separator, label);
-    }
 }

@@ -31,8 +31,5 @@ int home_find_experiment(const struct model *model, const char *name);
 bool home_is_question_copy(const struct model *model, uint32_t experiment, int question);
 /* `index` is below `searchable_count`. On failure, the model's message has the reason. */
 void home_open_experiment(struct model *model, uint32_t index);
-/* Appends the first setting and as many of its values as fit: "Persistence: None · RDB · AOF". */
-void home_append_experiment_teaser(struct text *to, const struct experiment *experiment,
-                                   int max_columns, enum language language);
 
 #endif

@@ -14,20 +14,24 @@
 static struct found_row get_styled_row(const struct found *found, uint32_t index)
 {
     struct found_row row = found->rows[index];
-    if (row.kind <= FOUND_EXPERIMENT)
+    if (row.kind <= FOUND_BELIEF)
         console_style_code(row.words);
     return row;
 }
 
-static void draw_row(const struct model *model, struct canvas *canvas, struct rect area,
-                     uint32_t index)
+static bool has_long_name(const struct found_row *row)
 {
-    const struct found *found = found_of(model);
+    return row->kind == FOUND_ANSWER || row->kind == FOUND_BELIEF || row->scene_number;
+}
+
+static void draw_row(const struct model *model, struct canvas *canvas, struct rect area,
+                     const struct found *found, uint32_t index)
+{
     const struct found_row styled = get_styled_row(found, index), *row = &styled;
     bool selected = index == found->cursor, has_title = row->kind <= FOUND_SYSTEM;
     bool has_tag = found->query[0]; /* The list of all questions has only answers. */
     int name = area.column + 2 + has_tag * TAG_COLUMNS, end = area.column + area.columns;
-    int words = canvas->large && row->kind != FOUND_ANSWER ? name + NAME_COLUMNS : end;
+    int words = canvas->large && !has_long_name(row) ? name + NAME_COLUMNS : end;
     enum style style = selected ? STYLE_YOU | STYLE_BOLD : has_title ? STYLE_STRONG : STYLE_CODE;
     if (selected)
         ui_selection(canvas, area);
@@ -50,6 +54,7 @@ const char *found_get_open_label(const struct found_row *row, enum language lang
         [FOUND_LESSON] = {{"Open the lesson", "강의 열기"}},
         [FOUND_ANSWER] = {{"Show the answer", "답 보기"}},
         [FOUND_EXPERIMENT] = {{"Try it", "실험 시작"}},
+        [FOUND_BELIEF] = {{"Open the belief", "통념 열기"}},
         [FOUND_DRILL] = {{"Start the drill", "실습 시작"}},
         [FOUND_SYSTEM] = {{"Open in the sandbox", "샌드박스에서 열기"}},
         [FOUND_HELP] = {{"Show details", "자세히 보기"}},
@@ -58,9 +63,10 @@ const char *found_get_open_label(const struct found_row *row, enum language lang
     return labels[row->kind].in[language];
 }
 
-static void draw_card(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_card(const struct model *model, struct canvas *canvas, struct rect area,
+                      const struct found *found)
 {
-    const struct found_row styled = get_styled_row(found_of(model), found_of(model)->cursor);
+    const struct found_row styled = get_styled_row(found, found->cursor);
     const struct found_row *row = &styled;
     struct rect inside =
         ui_frame(canvas, area, canvas->large ? 2 : 1, &(struct ui_frame){.border = STYLE_YOU});
@@ -70,10 +76,15 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
                                .columns = canvas->phone ? inside.columns : 0};
     if (row->passage_number)
         button.label = tr(model->language, "Read the passage", "해당 부분 읽기");
-    inside.rows--;
-    ui_button(canvas, inside.row + inside.rows, inside.column, &button);
+    if (found == found_of(model)) { /* While the query is typed, Enter belongs to the prompt. */
+        inside.rows--;
+        ui_button(canvas, inside.row + inside.rows, inside.column, &button);
+    } else {
+        canvas_spot(canvas, area.row, area.column, area.rows, area.columns, spot_row(0));
+    }
     inside.columns = ui_min(inside.columns, PAGE_TEXT_COLUMNS);
-    if (row->kind == FOUND_ANSWER && canvas->phone) { /* Its row has cut the question short. */
+    /* Its row may have cut the name short. */
+    if (has_long_name(row) && (canvas->phone || row->kind == FOUND_BELIEF)) {
         int rows = ui_paragraph(canvas, inside, 0, STYLE_STRONG, row->name);
         inside.row += rows;
         inside.rows -= rows;
@@ -81,9 +92,8 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, row->words);
 }
 
-void view_found(const struct model *model, struct canvas *canvas)
+void found_draw_results(const struct model *model, struct canvas *canvas, const struct found *found)
 {
-    const struct found *found = found_of(model);
     char count[60], query[FIELD_BYTES + 8];
     snprintf(count, sizeof count,
              found->more         ? tr(model->language, "top %u results", "상위 %u개")
@@ -112,14 +122,19 @@ void view_found(const struct model *model, struct canvas *canvas)
     int card_rows = canvas->phone ? 12 : 7;
     list.rows = ui_min((int)found->count, body.row + body.rows - card_rows - list.row - 2);
     draw_card(model, canvas,
-              (struct rect){list.row + list.rows + 1, body.column, card_rows, body.columns});
+              (struct rect){list.row + list.rows + 1, body.column, card_rows, body.columns}, found);
     /* The list moves by whole pages, so that a row stays under the pointer. */
     int first = (int)found->cursor / ui_max(1, list.rows) * list.rows;
     for (int i = 0; i < list.rows && first + i < (int)found->count; i++)
         draw_row(model, canvas, (struct rect){list.row + i, body.column, 1, body.columns - 2},
-                 (uint32_t)(first + i));
+                 found, (uint32_t)(first + i));
     int hidden = (int)found->count - first - list.rows;
     if (hidden > 0)
         ui_printf(canvas, list.row + list.rows, body.column + 2, 0, STYLE_MUTED,
                   tr(model->language, "↓ %d more", "↓ %d개 더 있음"), hidden);
+}
+
+void view_found(const struct model *model, struct canvas *canvas)
+{
+    found_draw_results(model, canvas, found_of(model));
 }

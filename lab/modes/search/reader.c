@@ -54,8 +54,11 @@ static int reader_draw_section(struct reader_section *section, struct canvas *ca
     for (const struct passage *at = section->first; at < section->end; at++, area.row++) {
         char text[PASSAGE_BYTES] = "";
         const int top = area.row;
-        passage_append_text(&TEXT(text), at);
-        hides_figures |= strcmp(text, at->text) != 0;
+        hides_figures |= !passage_append_text(&TEXT(text), at);
+        if (!text[0] && at != section->match) {
+            area.row--;
+            continue;
+        }
         if (at->label[0])
             area.row += ui_paragraph(canvas, area, 0, STYLE_STRONG, at->label);
         area.row += at->syntax[0] ? code_draw(canvas, area, at->syntax, text)
@@ -71,8 +74,8 @@ static int reader_draw_section(struct reader_section *section, struct canvas *ca
         return area.row - 1;
     return area.row +
            ui_paragraph(canvas, area, 0, STYLE_MUTED,
-                        tr(language, "The figures marked ? appear when you run the lesson.",
-                           "?로 표시한 값은 강의를 실행하면 나옵니다."));
+                        tr(language, "The lesson also gives the figures that its run measures.",
+                           "강의를 열면 실행에서 측정한 수치도 함께 볼 수 있습니다."));
 }
 
 /* Leaves room for the scroll hint and the button. */

@@ -1,4 +1,4 @@
-/* Implements the search prompt, and handles the keys of the search results. */
+/* Handles the keys of the search results, and opens a result. */
 #include "lab/modes/search/screen.h"
 
 #include <stdio.h>
@@ -15,22 +15,27 @@
 #include "lab/cli/manual.h"
 #include "lab/modes/search/index/index.h"
 #include "lab/modes/search/index/search.h"
+#include "lab/modes/search/index/settings.h"
 #include "lab/modes/search/index/symptoms.h"
 #include "lab/modes/search/index/terms.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/script.h"
 
-static void open_search_prompt(struct model *model)
-{
-    model->asking = FIELD_SEARCH;
-    model->message[0] = 0;
-    field_clear(&model->field);
-}
-
 static void start_query(struct model *model, const struct key *key)
 {
-    open_search_prompt(model);
+    search_prompt_open(model);
     field_key(&model->field, key);
+}
+
+void found_show_results(struct model *model, const struct found *results)
+{
+    if (model->screen == &passage_screen)
+        model_back(model);
+    *found_of(model) = *results;
+    model->message[0] = 0;
+    model->asking = FIELD_NONE;
+    if (model->screen != PLACE_FOUND)
+        model_show(model, PLACE_FOUND);
 }
 
 static bool show_results(struct model *model, const char *query)
@@ -39,22 +44,8 @@ static bool show_results(struct model *model, const char *query)
     static struct found results;
     if (!search(model, query, &results))
         return false;
-    if (model->screen == &passage_screen)
-        model_back(model);
-    *found_of(model) = results;
-    model->message[0] = 0;
-    model->asking = FIELD_NONE;
-    if (model->screen != PLACE_FOUND)
-        model_show(model, PLACE_FOUND);
+    found_show_results(model, &results);
     return true;
-}
-
-static void submit(struct model *model)
-{
-    if (model->field.used && !show_results(model, model->field.text))
-        model_tell(model, "%s",
-                   tr(model->language, "No results. Try another term.",
-                      "검색 결과가 없습니다. 다른 용어로 검색해 보세요."));
 }
 
 static void open_search(struct model *model, uint64_t mode)
@@ -63,7 +54,7 @@ static void open_search(struct model *model, uint64_t mode)
         search_list_answers(model, found_of(model));
         model_show(model, PLACE_FOUND);
     } else {
-        open_search_prompt(model);
+        search_prompt_open(model);
     }
 }
 
@@ -141,6 +132,26 @@ static void open_found_system(struct model *model, const char *name)
     free(path);
 }
 
+static void open_matching_setting(struct model *model, const struct found_row *row)
+{
+    struct explore *explore = explore_get_state(model);
+    if (row->kind == FOUND_ANSWER)
+        tradeoffs_open_question(model, row->question);
+
+    if (row->option_number && tradeoffs_is_open(explore)) {
+        explore->tradeoffs.cursor.option = row->option_number - 1;
+        explore->tradeoffs.is_option_chosen = true;
+    } else if (row->scene_number && row->scene_number <= explore->experiment->scene_count) {
+        explore_enter_scene(model,
+                            (struct explore_step){EXPLORE_NEXT_SCENE, row->scene_number - 1});
+    } else if (row->control_number && row->control_number <= explore->experiment->control_count) {
+        struct explore_position position = explore->position;
+        position.plan = settings_make_plan(row, explore->experiment);
+        position.tab = row->control_number - 1;
+        explore_move_to_position(model, &position);
+    }
+}
+
 void found_open_selected(struct model *model)
 {
     struct found *found = found_of(model);
@@ -152,18 +163,17 @@ void found_open_selected(struct model *model)
     } else if (row->kind == FOUND_DRILL) {
         building_autosave(model);
         screen_enter(model, "drill", row->drill);
+    } else if (row->kind == FOUND_BELIEF) {
+        building_autosave(model);
+        screen_enter(model, BELIEFS_NAME, row->belief + 1);
     } else {
         home_open_experiment(model, row->experiment);
+        if (explore_is_shown(model))
+            open_matching_setting(model, row);
     }
-    if (row->kind == FOUND_ANSWER && explore_is_shown(model))
-        tradeoffs_open_question(model, row->question);
-    if (row->scene_number && explore_is_shown(model) &&
-        row->scene_number <= explore_get_state(model)->experiment->scene_count)
-        explore_enter_scene(model,
-                            (struct explore_step){EXPLORE_NEXT_SCENE, row->scene_number - 1});
 }
 
-static void open_result(struct model *model)
+void found_open_result(struct model *model)
 {
     const struct found *found = found_of(model);
     const struct found_row *row = &found->rows[found->cursor];
@@ -200,17 +210,9 @@ static void step(struct model *model, int delta)
     found->cursor = step_within(found->cursor, delta, found->count ? found->count - 1 : 0);
 }
 
-static const struct action search_keys[] = {
-    {"Enter", ON_LINE, {"search", "검색"}, .call = submit},
-    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
-    {0}};
-
-const struct screen search_field = {
-    .name = "search", .keys = search_keys, .stands = FIELD_IN_PROMPT, .label = {"Search", "검색"}};
-
 static const struct action keys[] = {
-    {.also = select_keys}, {"Enter", ON_LINE, {"open", "열기"}, .call = open_result},
-    {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = open_search_prompt},
+    {.also = select_keys}, {"Enter", ON_LINE, {"open", "열기"}, .call = found_open_result},
+    {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = search_prompt_open},
     {.also = page_keys},   {0}};
 
 static void release_search(struct model *model)
@@ -220,8 +222,9 @@ static void release_search(struct model *model)
 }
 
 static const struct listener listener = {.extract_error = symptoms_extract_query,
-                                         .search = submit,
-
+                                         .search = search_prompt_submit,
+                                         .moves = search_prompt_has_work,
+                                         .work = search_prompt_update_results,
                                          .released = release_search,
                                          .language = translate_results,
                                          .intercept_command = handle_help_as_search};

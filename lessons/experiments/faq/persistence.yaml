@@ -42,16 +42,17 @@
 
 - id: snapshot-interval
   tour: save-point
+  table: persistence/snapshots
   en:
     question: "How often should Redis take an RDB snapshot?"
-    conclusion: "Frequent snapshots lose less, but each writes the whole dataset and protects nothing until it completes, so even `save 1 1` loses writes."
-    fix: "Choose the `save` interval from the loss that you can accept (RPO), and turn on the AOF if that is only seconds."
-    words: "snapshot interval, snapshot frequency, save every second, RPO, recovery point objective, BGSAVE more often, disk writes, shorter interval, snapshot every hour or minute, frequent snapshots"
+    conclusion: "Frequent snapshots lose less, but each one writes all the data again and protects nothing until it completes, so even a snapshot every second can lose many seconds of writes."
+    fix: "Take a snapshot every few minutes, and turn on the AOF with `CONFIG SET appendonly yes` if you cannot afford to lose those minutes."
+    words: "snapshot interval, snapshot frequency, save every second, RPO, recovery point objective, BGSAVE more often, disk writes, shorter interval, snapshot every hour or minute, frequent snapshots, backup interval, how often to back up Redis, cost of frequent snapshots"
   ko:
     question: "Redis의 RDB 스냅샷은 얼마나 자주 저장해야 하나요?"
-    conclusion: "스냅샷을 자주 저장하면 유실은 줄지만, 매번 전체 데이터를 쓰고 저장이 끝나야 효력이 있으므로 `save 1 1`로도 유실이 생깁니다."
-    fix: "허용할 수 있는 유실(RPO)에 맞춰 `save` 주기를 정하고, 몇 초만 허용된다면 AOF를 켜세요."
-    words: "스냅샷 주기, 저장 간격, 1초마다 스냅샷, RPO, 복구 시점 목표, BGSAVE 자주, 디스크 쓰기량, 주기 줄이기, 스냅샷 몇 분마다"
+    conclusion: "스냅샷을 자주 저장하면 유실은 줄지만, 매번 전체 데이터를 다시 쓰고 저장이 끝나야 효력이 있으므로 1초마다 저장해도 1초보다 훨씬 많은 분량을 잃을 수 있습니다."
+    fix: "스냅샷은 몇 분마다 저장하고, 그만큼의 유실을 감수할 수 없다면 `CONFIG SET appendonly yes`로 AOF를 함께 켜세요."
+    words: "스냅샷 주기, 저장 간격, 1초마다 스냅샷, RPO, 복구 시점 목표, BGSAVE 자주, 디스크 쓰기량, 주기 줄이기, 스냅샷 몇 분마다, 백업 주기, Redis 백업 주기, 잦은 스냅샷의 비용"
 
 - id: appendfsync
   tour: log

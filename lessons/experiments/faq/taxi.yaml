@@ -12,6 +12,19 @@
     fix: "잦고 급한 갱신에는 웹소켓을, 서버만 보낸다면 SSE를, 몇 초 늦어도 된다면 폴링을 쓰세요."
     words: "웹소켓 폴링 차이, SSE, 실시간 갱신, 실시간 위치, 서버 푸시, 택시 위치, 실시간 알림, 채팅에 웹소켓 쓰는 이유, 실시간 위치 전달, 채팅에 웹소켓을 쓰는 이유, 주기적으로 조회, 주문 상태 갱신"
 
+- id: cost
+  table: taxi/cost
+  en:
+    question: "What do polling and WebSockets each cost?"
+    conclusion: "A WebSocket server needs more RAM for its open connections, but polling sends HTTP headers with every response, so polling can cost more once the traffic is billed."
+    fix: "Add up the server and the traffic for your number of users, and poll only if updates may be seconds late."
+    words: "WebSocket vs polling cost, server cost of WebSockets, monthly cost, traffic cost, WebSockets cost more than polling, egress"
+  ko:
+    question: "폴링과 웹소켓은 각각 비용이 얼마나 드나요?"
+    conclusion: "웹소켓은 커넥션을 유지하느라 RAM이 더 필요하지만, 폴링은 응답마다 HTTP 헤더를 보내므로 트래픽 요금까지 합치면 폴링이 더 비쌀 수 있습니다."
+    fix: "사용자 수에 맞춰 서버 비용과 트래픽 요금을 합산해 보고, 몇 초 늦어도 될 때만 폴링을 쓰세요."
+    words: "웹소켓 폴링 비용 비교, 웹소켓 서버 비용, 월 비용, 트래픽 비용, 웹소켓이 폴링보다 비싼지, 웹소켓은 빠르지만 비용이 더 드는지"
+
 - id: what-is-websocket
   tour: taxi
   en:

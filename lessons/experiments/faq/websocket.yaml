@@ -44,12 +44,12 @@
   en:
     question: "Why does Tomcat stop accepting connections at 8,192?"
     conclusion: "Tomcat's `maxConnections` defaults to 8,192 and counts every open WebSocket, so further users cannot connect however many threads are free."
-    fix: "Raise `server.tomcat.max-connections`, but only as far as the heap and the RAM allow."
+    fix: "Raise the heap with `-Xmx` first, because the default heap of a 4 GB chat server runs out even earlier, and then raise `server.tomcat.max-connections`."
     words: "8192, maxConnections, max-connections, Tomcat connection limit, new users cannot connect, stuck at 8000, connection cap, raise the limit"
   ko:
     question: "Tomcat은 왜 커넥션을 8,192개까지만 받나요?"
     conclusion: "Tomcat의 `maxConnections`는 기본값이 8,192이고 열린 웹소켓을 모두 세므로, 스레드가 남아도 그 이상은 접속할 수 없습니다."
-    fix: "`server.tomcat.max-connections`를 힙과 RAM이 허용하는 만큼만 늘리세요."
+    fix: "4 GB 채팅 서버의 기본 힙은 그보다 먼저 한계에 이르므로, `-Xmx`로 힙부터 늘린 뒤 `server.tomcat.max-connections`를 늘리세요."
     words: "8192, maxConnections, max-connections, 톰캣 최대 연결 수, 신규 접속 불가, 8천 명에서 멈춤, 연결 제한, 한도 늘리기"
 
 - id: tomcat-or-webflux

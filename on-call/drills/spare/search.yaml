@@ -14,4 +14,5 @@
     connect() failed * while connecting to upstream
     upstream timed out * while connecting to upstream
     no live upstreams
+    no live upstreams while connecting to upstream
     upstream server temporarily disabled

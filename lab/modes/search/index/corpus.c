@@ -26,6 +26,13 @@ void corpus_visit_entry(const struct corpus_visitor *visitor, const struct faq_e
     visit_sentences(visitor, entry->fix.in[visitor->language], CORPUS_SUMMARY);
 }
 
+/* A claim has the words of a whole topic, whose answer should rank above it. */
+void corpus_visit_belief(const struct corpus_visitor *visitor, const struct common_belief *belief)
+{
+    visit_label(visitor, belief->words.in[visitor->language], CORPUS_TITLE);
+    visit_label(visitor, belief->claim.in[visitor->language], CORPUS_SUMMARY);
+}
+
 static void visit_search_words(const struct corpus_visitor *visitor,
                                const struct search_entry *entry)
 {
@@ -133,6 +140,8 @@ void corpus_visit_answer_notes(const struct corpus_visitor *visitor,
                                const struct experiment *experiment, int question)
 {
     const struct tradeoffs *table = questions_get_table(experiment, question);
+    for (int i = 0; i < table->caution_count; i++)
+        visit_sentences(visitor, table->cautions[i].in[visitor->language], CORPUS_PROSE);
     for (int i = 0; i < table->caveat_count; i++)
         visit_sentences(visitor, table->caveats[i].in[visitor->language], CORPUS_PROSE);
     visit_experiment_words(visitor, experiment, questions_get_name(experiment, question));

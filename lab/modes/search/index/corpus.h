@@ -2,6 +2,7 @@
 #ifndef LAB_MODES_SEARCH_INDEX_CORPUS_H
 #define LAB_MODES_SEARCH_INDEX_CORPUS_H
 
+#include "lab/course/beliefs/beliefs.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/faq/faq.h"
 
@@ -19,6 +20,7 @@ struct corpus_visitor {
 };
 
 void corpus_visit_entry(const struct corpus_visitor *visitor, const struct faq_entry *entry);
+void corpus_visit_belief(const struct corpus_visitor *visitor, const struct common_belief *belief);
 /* Visits what names the lesson's subject: its title, its terms and their synonyms. */
 void corpus_visit_lesson_keywords(const struct corpus_visitor *visitor,
                                   const struct lesson *lesson);

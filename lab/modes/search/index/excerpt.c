@@ -17,6 +17,8 @@
 #define LESSON_PASSAGE_MIN   1.5
 #define ANSWER_PASSAGE_MIN   3.0
 #define ANSWER_PASSAGE_SHARE 0.33 /* Of the whole query. */
+/* Code has many common words in another sense, such as nginx's `location`. */
+#define CODE_PASSAGE_SHARE 0.25
 
 struct excerpt {
     const struct ranking *ranking;
@@ -40,7 +42,7 @@ static void consider_sentence(struct excerpt *excerpt, const char *sentence, siz
                               float weight)
 {
     const bool is_list_number = strspn(sentence, "0123456789.") >= length;
-    if (length >= EXCERPT_BYTES || is_list_number || memchr(sentence, '{', length))
+    if (length >= EXCERPT_BYTES || is_list_number || passage_has_figure(sentence, length))
         return;
     double score = weight * score_sentence(excerpt->ranking, sentence, length);
     if (excerpt->text[0] && score <= excerpt->score)
@@ -91,11 +93,15 @@ static void find_passage(struct found_row *row, const struct model *model,
         passages = passages_list(model, row, model->language);
     for (int i = 0; i < count && sum_query_idfs(rest) > best; i++) {
         char text[PASSAGE_BYTES];
-        text_printf(&TEXT(text), "%s\n%s", passages->items[i].label, passages->items[i].text);
+        struct text to = TEXT_CLEARED(text);
+        text_printf(&to, "%s\n", passages->items[i].label);
+        passage_append_text(&to, &passages->items[i]);
         /* The tokenizer would skip a block of code in braces as a placeholder. */
         for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
             *at = ' ';
         double score = score_sentence(rest, text, strlen(text));
+        if (passages->items[i].syntax[0] && score < CODE_PASSAGE_SHARE * sum_query_idfs(rest))
+            continue;
         if (score > best && !passages->items[i].is_rejected_fix) {
             best = score;
             row->passage_number = i + 1;
@@ -115,7 +121,8 @@ static void consider_answer(struct excerpt *excerpt, struct found_row *row,
     corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
 }
 
-static void excerpt_preview_passage(struct found_row *row, const struct model *model,
+/* Returns whether the preview is a sentence of the row's passage. Code has none. */
+static bool excerpt_preview_passage(struct found_row *row, const struct model *model,
                                     const struct ranking *ranking)
 {
     static struct ranking rest; /* It has only the words that the result's first screen lacks. */
@@ -130,17 +137,36 @@ static void excerpt_preview_passage(struct found_row *row, const struct model *m
         find_passage(row, model, &rest, LESSON_PASSAGE_MIN);
         text_add(&TEXT(excerpt.text), texts[model->language].asks);
     }
-    if (row->passage_number) {
-        const struct passage *passage =
-            &passages_list(model, row, model->language)->items[row->passage_number - 1];
-        char text[PASSAGE_BYTES];
-        bool is_prose = !passage->syntax[0];
-        text_printf(&TEXT_CLEARED(text), "%s%s%s", passage->label,
-                    is_prose && passage->label[0] ? ": " : "", is_prose ? passage->text : "");
-        excerpt.score = -1;
-        consider_text(&excerpt, text, 1, true);
-    }
-    text_add(&TEXT(row->words), excerpt.text);
+    text_add(&TEXT_CLEARED(row->words), excerpt.text);
+    if (!row->passage_number)
+        return false;
+
+    const struct passage *passage =
+        &passages_list(model, row, model->language)->items[row->passage_number - 1];
+    if (passage->syntax[0])
+        return false;
+
+    char text[PASSAGE_BYTES];
+    struct text to = TEXT_CLEARED(text);
+    if (passage->label[0])
+        text_printf(&to, "%s: ", passage->label);
+    text_add(&to, passage->text);
+
+    excerpt = (struct excerpt){.ranking = ranking};
+    consider_text(&excerpt, text, 1, true);
+    if (excerpt.text[0])
+        text_add(&TEXT_CLEARED(row->words), excerpt.text);
+    return excerpt.text[0] != 0;
+}
+
+/* It is replaced if the experiment has an entry. */
+static void excerpt_preview_experiment(struct found_row *row, const struct model *model)
+{
+    const struct experiment *experiment = home_get_experiments(model)->items[row->experiment];
+    text_printf(&TEXT_CLEARED(row->words),
+                tr(model->language, "This experiment compares the values of the setting \"%s\".",
+                   "\"%s\" 설정의 값에 따라 결과가 어떻게 달라지는지 비교하는 실험입니다."),
+                experiment->controls[0].label.in[model->language]);
 }
 
 static bool excerpt_is_entry_of(const struct faq_entry *entry, const struct found_row *row,
@@ -191,14 +217,31 @@ void excerpt_fill_row(struct found_row *row, const struct model *model,
 {
     if (row->kind > FOUND_EXPERIMENT)
         return;
-    if (row->kind != FOUND_EXPERIMENT)
-        excerpt_preview_passage(row, model, ranking);
+
+    bool has_own_preview = false;
+    if (row->kind == FOUND_EXPERIMENT)
+        excerpt_preview_experiment(row, model);
+    else
+        has_own_preview = excerpt_preview_passage(row, model, ranking);
 
     const struct faq_entry *entry = row->entry;
-    const bool has_own_preview =
-        row->passage_number || (row->kind == FOUND_EXPERIMENT && row->words[0]);
     if (!entry && !has_own_preview)
         entry = excerpt_find_entry(row, model, ranking);
     if (entry)
         excerpt_preview_entry(row, entry, model->language);
+}
+
+void excerpt_append_verdict(struct text *to, const struct common_belief *belief,
+                            enum language language)
+{
+    static const struct words verdicts[BELIEF_VERDICTS] = {
+        [BELIEF_TRUE] = {{"This belief is true.", "이 통념은 맞습니다."}},
+        [BELIEF_PARTLY] = {{"This belief is only partly true.", "이 통념은 일부만 맞습니다."}},
+        [BELIEF_FALSE] = {{"This belief is false.", "이 통념은 틀립니다."}}};
+    const char *reason = belief->reason.in[language];
+    const size_t length = lesson_sentence_length(reason);
+
+    text_add(to, verdicts[belief->verdict].in[language]);
+    if (!passage_has_figure(reason, length))
+        text_printf(to, " %.*s", (int)length, reason);
 }

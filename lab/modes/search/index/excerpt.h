@@ -6,8 +6,13 @@
 #include "lab/modes/search/index/results.h"
 
 /* Sets a row's passage and its preview. The preview is the conclusion of the row's entry, or else a
- * sentence of the passage, or else the conclusion that matches best. Drills keep their own. */
+ * sentence of the passage, or else the conclusion that matches best. Drills and beliefs keep their
+ * own. */
 void excerpt_fill_row(struct found_row *row, const struct model *model,
                       const struct ranking *ranking);
+/* Appends a belief's preview, which is its verdict, and the first sentence of its reason unless
+ * that has a figure. */
+void excerpt_append_verdict(struct text *to, const struct common_belief *belief,
+                            enum language language);
 
 #endif

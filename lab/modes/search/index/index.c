@@ -10,6 +10,7 @@
 #include "lab/course/path/home_experiments.h"
 #include "lab/course/path/home_faq.h"
 #include "lab/modes/search/index/corpus.h"
+#include "lab/base/paths/address.h"
 
 _Static_assert(HOME_LESSONS <= 64, "a set of lessons fits into 64 bits");
 _Static_assert(HOME_LESSONS + EXPERIMENTS_BUILT_IN_MAX <= BM25_DOCUMENTS, "all subjects fit");
@@ -33,6 +34,7 @@ void search_index_release(struct model *model)
 {
     struct search_index *index = index_get_state(model);
     thesaurus_release(&index->thesaurus);
+    beliefs_release(&index->beliefs);
     bm25_release(&index->texts);
     bm25_release(&index->subjects);
     free(index->wordings);
@@ -138,6 +140,26 @@ static void index_list_parts(struct search_index *index, const struct model *mod
                      (struct search_document){whole.target, whole.lessons, .scene_number = i});
 }
 
+/* A list with an error is empty, and its own screen says why. */
+static void index_list_beliefs(struct search_index *index, const struct model *model,
+                               const struct search_document *experiments)
+{
+    char ignored[LINE_BYTES];
+    beliefs_read(&index->beliefs, model->language, &TEXT_CLEARED(ignored));
+
+    for (int i = 0; i < index->beliefs.count; i++) {
+        struct address address;
+        address_read(index->beliefs.items[i].run, &address);
+        address.explore[strcspn(address.explore, ",")] = 0;
+
+        const int found = home_find_experiment(model, address.explore);
+        if (found != EXPERIMENT_NONE)
+            index_append(index, (struct search_document){experiments[found].target,
+                                                         experiments[found].lessons,
+                                                         .belief_number = i + 1});
+    }
+}
+
 static void index_list_documents(struct search_index *index, struct model *model)
 {
     const struct home *home = home_of(model);
@@ -162,6 +184,7 @@ static void index_list_documents(struct search_index *index, struct model *model
     }
     for (uint32_t i = 0; i < count; i++)
         index_list_parts(index, model, wholes[i]);
+    index_list_beliefs(index, model, wholes);
 }
 
 /* --- Their texts ------------------------------------------------------------------------------ */
@@ -255,6 +278,11 @@ static void index_add_document(struct search_index *index, const struct model *m
                                               search_index_get_subject(document, target->lesson)};
     const struct corpus_visitor own = {index_add_text, &own_writer, language};
     const struct corpus_visitor subject = {index_add_text, &subject_writer, language};
+
+    if (document->belief_number) {
+        corpus_visit_belief(&own, &index->beliefs.items[document->belief_number - 1]);
+        return;
+    }
 
     if (target->entry) {
         own_writer.keyword_owner = index;

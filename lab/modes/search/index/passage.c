@@ -76,6 +76,10 @@ const struct passages *passages_list(const struct model *model, const struct fou
     }
     const struct tradeoffs *table =
         questions_get_table(home_get_experiments(model)->items[row->experiment], row->question);
+    for (int i = 0; i < table->caution_count; i++)
+        passages_add(&passages,
+                     (struct passage){&notes_section, .text = table->cautions[i].in[language]},
+                     NULL, NULL);
     for (int i = 0; i < table->caveat_count; i++)
         passages_add(&passages,
                      (struct passage){&notes_section, .text = table->caveats[i].in[language]}, NULL,
@@ -83,18 +87,29 @@ const struct passages *passages_list(const struct model *model, const struct fou
     return &passages;
 }
 
-static bool passage_hide_figure(void *user, const char *metric, struct text *to)
+bool passage_has_figure(const char *text, size_t length)
 {
-    (void)user;
-    (void)metric;
-    text_add_char(to, '?');
-    return true;
+    return memchr(text, '{', length) != NULL;
 }
 
-void passage_append_text(struct text *to, const struct passage *passage)
+bool passage_append_text(struct text *to, const struct passage *passage)
 {
-    if (passage->syntax[0])
+    if (passage->syntax[0] || !strchr(passage->text, '{')) {
         text_add(to, passage->text);
-    else
-        lesson_prose(to, passage->text, passage_hide_figure, NULL);
+        return true;
+    }
+
+    const char *separator = "";
+    bool is_whole = true;
+    for (const char *at = passage->text; *(at += strspn(at, " \n"));) {
+        const size_t length = lesson_sentence_length(at);
+        if (passage_has_figure(at, length)) {
+            is_whole = false;
+        } else {
+            text_printf(to, "%s%.*s", separator, (int)length, at);
+            separator = " ";
+        }
+        at += length;
+    }
+    return is_whole;
 }

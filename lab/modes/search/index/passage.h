@@ -25,7 +25,10 @@ struct passages {
 /* The row is a lesson or an answer. The result is valid until the next call. */
 const struct passages *passages_list(const struct model *model, const struct found_row *row,
                                      enum language language);
-/* Appends the text with "?" for each figure, because reading a passage runs no simulation. */
-void passage_append_text(struct text *to, const struct passage *passage);
+/* Returns whether the prose has a placeholder, which only a run can fill in. */
+bool passage_has_figure(const char *text, size_t length);
+/* Reading a passage runs no simulation, so this omits each sentence with a measured figure.
+ * Returns false if it has omitted one. */
+bool passage_append_text(struct text *to, const struct passage *passage);
 
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #define RANKING_SUBJECT_WEIGHT 0.5
+#define RANKING_PROMOTED_SHARE 0.7
 #define RANKING_MIN_COVERAGE   0.4
 
 /* A wrong preselection and a wrong "nothing fits" both cost more than asking the host to choose. */
@@ -106,6 +107,24 @@ static void ranking_judge_questions(struct ranking *ranking, const struct search
     ranking->nothing_fits = 1 / total_odds >= RANKING_NOTHING_FITS;
 }
 
+/* A lesson's title or a belief has few words, so it often scores a little more than the sure
+ * answer. Another answer keeps its place. */
+static void ranking_promote_answer(struct ranking *ranking)
+{
+    const struct ranked_document answer = ranking->judged[0].ranked;
+    struct ranked_document *items = ranking->items;
+    uint32_t rank = 0;
+    while (items[rank].document != answer.document)
+        rank++;
+    if (items[0].document->target.question != SEARCH_ABSENT ||
+        items[rank].score < RANKING_PROMOTED_SHARE * items[0].score)
+        return;
+
+    memmove(items + 1, items, rank * sizeof *items);
+    items[0].document = answer.document;
+    items[0].lesson = answer.lesson;
+}
+
 /* A lesson or an experiment that precedes every question may answer the query too. */
 static bool ranking_covers_query(const struct ranking *ranking, const struct search_index *index,
                                  const struct ranking_query *query)
@@ -151,6 +170,8 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
 
     struct search_candidates *candidates = &ranking->candidates;
     candidates->is_clear &= !is_unsimulated;
+    if (candidates->is_clear)
+        ranking_promote_answer(ranking);
     ranking->is_answered = candidates->is_clear || ranking_covers_query(ranking, index, &parsed);
     candidates->is_technical = ranking->is_answered || parsed.is_untaught;
     candidates->asks_definition = parsed.asks_definition;

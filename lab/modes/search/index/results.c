@@ -6,13 +6,22 @@
 const struct words found_tags[] = {[FOUND_LESSON] = {{"lesson", "강의"}},
                                    [FOUND_ANSWER] = {{"answer", "답변"}},
                                    [FOUND_EXPERIMENT] = {{"experiment", "실험"}},
+                                   [FOUND_BELIEF] = {{"belief", "통념"}},
                                    [FOUND_DRILL] = {{"drill", "실습"}}};
-const struct words found_related_tag = {{"related", "관련"}};
+static const struct words found_related_tag = {{"related", "관련"}};
 
 struct found *found_of(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct found)};
     return model_state(model, &type);
+}
+
+/* A belief always has its own tag, because its claim would otherwise read as a fact. */
+const struct words *found_get_tag(const struct found_row *row)
+{
+    if (row->is_related && row->kind != FOUND_BELIEF)
+        return &found_related_tag;
+    return &found_tags[row->kind];
 }
 
 static enum found_kind get_sort_group(const struct found_row *row)
@@ -47,7 +56,7 @@ struct found_row *found_find_row(struct found *found, const struct found_row *ro
     for (struct found_row *other = found->rows; other < found->rows + found->count; other++)
         if (other->kind == row->kind && other->drill == row->drill &&
             other->lesson == row->lesson && other->experiment == row->experiment &&
-            other->question == row->question)
+            other->question == row->question && other->belief == row->belief)
             return other;
     return NULL;
 }
@@ -56,9 +65,9 @@ void found_mark_rows_related(struct found *found)
 {
     for (uint32_t i = 0; i < found->count; i++) {
         struct found_row *row = &found->rows[i];
-        if (row->kind > FOUND_EXPERIMENT || row->is_related)
+        if (row->kind > FOUND_BELIEF || row->is_related)
             continue;
         row->is_related = true;
-        row->tag = &found_related_tag;
+        row->tag = found_get_tag(row);
     }
 }

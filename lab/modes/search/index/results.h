@@ -9,11 +9,12 @@
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
 #define FOUND_SCORE_FIRST  (UINT32_MAX / 2) /* No ranking by words reaches it. */
 
-/* Results are sorted in this order, and then by score. The first four are ranked together. */
+/* Results are sorted in this order, and then by score. The first five are ranked together. */
 enum found_kind {
     FOUND_LESSON,
     FOUND_ANSWER,
     FOUND_EXPERIMENT,
+    FOUND_BELIEF,
     FOUND_DRILL,
     FOUND_SYSTEM,
     FOUND_HELP,
@@ -26,12 +27,16 @@ struct found_row {
     uint32_t lesson;         /* Its index in home.lessons. */
     uint32_t experiment;     /* Its index among home's experiments. */
     uint32_t drill;          /* Its index among home's drills. */
+    uint32_t belief;         /* Its index among the common beliefs. */
     int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
+    int control_number;      /* Or else its setting that matches, from 1, or 0. */
+    int value_number;        /* That setting's value that matches, from 1, or 0. */
+    int option_number;       /* The answer's row that matches, from 1, or 0. */
     int question;            /* For an answer, the index of its question. */
     int passage_number;      /* The passage at which it opens, from 1, or 0 for its start. */
     const struct words *tag; /* "setting", "metric" and so on. */
     bool is_subject;         /* The lesson is about the query, and does not only mention it. */
-    bool is_related; /* It is a lesson, answer or experiment that does not answer the query. */
+    bool is_related;         /* It is content other than a drill that does not answer the query. */
     const struct faq_entry *entry; /* The entry that answers the query, or NULL. */
     bool setting;
     bool subcommand;
@@ -49,15 +54,17 @@ struct found {
     bool more;              /* Only the best FOUND_MAX results were kept. */
 };
 
-extern const struct words found_tags[FOUND_DRILL + 1], found_related_tag;
+extern const struct words found_tags[FOUND_DRILL + 1];
 
 /* Returns the results that the screen shows. */
 struct found *found_of(const struct model *model);
+/* The row is a lesson, an answer, an experiment, a belief or a drill. */
+const struct words *found_get_tag(const struct found_row *row);
 /* Inserts a result at its rank. Without `words`, the row keeps its own. */
 void found_add_row(struct found *found, struct found_row row, const char *name, const char *words);
-/* Returns the row that opens the same lesson, answer, experiment or drill, or NULL. */
+/* Returns the row that opens the same content, or NULL. */
 struct found_row *found_find_row(struct found *found, const struct found_row *row);
-/* Marks the lessons, answers and experiments so far as only related. */
+/* Marks the lessons, answers, experiments and beliefs so far as only related. */
 void found_mark_rows_related(struct found *found);
 
 #endif

@@ -15,14 +15,14 @@
 #include "lab/modes/search/index/excerpt.h"
 #include "lab/modes/search/index/match.h"
 #include "lab/course/faq/faq.h"
+#include "lab/modes/search/index/settings.h"
 #include "lab/modes/search/index/symptom_rows.h"
 #include "lab/modes/search/index/symptoms.h"
 #include "lab/modes/search/index/terms.h"
 #include "lab/session/language/commands.h"
 
 #define MAX_PHRASES  24
-#define PHRASE_WORDS 3 /* A query with more words is a sentence. */
-#define HOOK_COLUMNS 60
+#define PHRASE_WORDS 3      /* A query with more words is a sentence. */
 #define SCORE_NAME   100    /* For a page that has the query in its name. */
 #define SCORE_UNIT   100    /* A BM25 score of 1. */
 #define SCORE_LISTED 100000 /* For the lessons and pages of a shared term. */
@@ -163,7 +163,7 @@ static struct found_row make_row(const struct search_candidate *target)
 }
 
 /* Several documents may open the same content, which is listed once, at the rank of the first. */
-static void add_course_row(struct found *found, const struct model *model, struct found_row row)
+static void add_course_row(struct found *found, struct model *model, struct found_row row)
 {
     const enum language language = model->language;
     struct found_row *listed = found_find_row(found, &row);
@@ -172,25 +172,34 @@ static void add_course_row(struct found *found, const struct model *model, struc
     if (listed)
         return;
 
-    row.tag = row.is_related ? &found_related_tag : &found_tags[row.kind];
+    row.tag = found_get_tag(&row);
     if (row.kind == FOUND_LESSON) {
         found_add_row(found, row, home_of(model)->lessons[row.lesson]->text[language].title, NULL);
         return;
     }
 
+    if (row.kind == FOUND_BELIEF) {
+        const struct common_belief *belief = &search_index_get(model)->beliefs.items[row.belief];
+        excerpt_append_verdict(&TEXT(row.words), belief, language);
+        found_add_row(found, row, belief->claim.in[language], NULL);
+        return;
+    }
+
     const struct experiment *experiment = home_get_experiments(model)->items[row.experiment];
-    const char *title = experiment->title.in[language];
+    char title[sizeof row.name];
     if (row.kind == FOUND_ANSWER)
-        title = questions_get_table(experiment, row.question)->question.in[language];
-    else if (row.scene_number)
-        text_add(&TEXT(row.words), experiment->scenes[row.scene_number - 1].button.in[language]);
+        text_add(&TEXT_CLEARED(title),
+                 questions_get_table(experiment, row.question)->question.in[language]);
     else
-        home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, language);
+        text_add(&TEXT_CLEARED(title), experiment->title.in[language]);
+    if (row.scene_number)
+        text_printf(&TEXT(title), ": %s",
+                    experiment->scenes[row.scene_number - 1].button.in[language]);
     found_add_row(found, row, title, NULL);
 }
 
 /* A bare term leads to the lessons that list it in `terms` or `related`. */
-static void search_listed_lessons(const struct query *query, const struct model *model)
+static void search_listed_lessons(const struct query *query, struct model *model)
 {
     const char *list = query->topic_lessons;
     for (char name[SEARCH_NAME_BYTES]; text_list_next(&list, name, sizeof name);) {
@@ -207,7 +216,7 @@ static void search_listed_lessons(const struct query *query, const struct model 
     }
 }
 
-static void search_ranked_documents(const struct query *query, const struct model *model)
+static void search_ranked_documents(const struct query *query, struct model *model)
 {
     const struct ranking *ranking = &query->ranking;
     const struct ranked_document *best = ranking->items;
@@ -217,6 +226,8 @@ static void search_ranked_documents(const struct query *query, const struct mode
         const struct search_document *document = ranked->document;
         const bool is_answer = answer && document->target.entry == answer;
         struct found_row row = make_row(&document->target);
+        if (document->belief_number)
+            row = (struct found_row){FOUND_BELIEF, .belief = (uint32_t)document->belief_number - 1};
 
         /* The best lesson's experiments are always worth showing. */
         if (ranked->score < WEAK_SHARE * best->score &&
@@ -360,7 +371,7 @@ static bool names_experiment_of_answer(const struct model *model, const struct r
         return false;
 
     const struct search_candidate *best = &ranking->items[0].document->target;
-    return best->question == SEARCH_ABSENT &&
+    return best->question == SEARCH_ABSENT && !ranking->items[0].document->belief_number &&
            (int)best->experiment == home_find_experiment(model, answer->experiment);
 }
 
@@ -468,6 +479,7 @@ static void add_excerpts(const struct model *model, const struct query *query)
             excerpt_fill_row(row, model, &no_words);
         else
             excerpt_fill_row(row, model, &query->ranking);
+        settings_match_row(row, model, &query->ranking);
     }
 }
 

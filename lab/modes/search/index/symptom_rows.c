@@ -102,8 +102,9 @@ void symptom_rows_add(struct found *found, const struct model *model, const stru
         return;
 
     /* A question that only mentions an error keeps its own answer first. */
-    const bool is_only_mentioned =
-        symptoms_is_only_mentioned(best, found->query) && (found->note || found->is_answered);
+    const bool has_own_answer = found->note || ranking->candidates.is_clear ||
+                                (found->is_answered && strchr(found->query, '?'));
+    const bool is_only_mentioned = has_own_answer && symptoms_is_only_mentioned(best, found->query);
     if (!is_only_mentioned) {
         found_mark_rows_related(found);
         found->note = NULL;

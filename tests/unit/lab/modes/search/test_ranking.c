@@ -17,13 +17,11 @@ static struct found found;
 static const struct experiment *get_labelled_experiment(const struct model *model,
                                                         const struct found_row *row)
 {
-    static const char *const stories[][2] = {{"master-failure", "replication"},
-                                             {"multiplexing", "keep-alive"},
-                                             {"redundancy", "spof"},
-                                             {"two-servers", "second-server"},
-                                             {"brokers", "second-server"},
-                                             {"connection-servers", "second-server"},
-                                             {"monitoring", "alarm"}};
+    static const char *const stories[][2] = {
+        {"master-failure", "replication"},       {"garbage-collection", "websocket"},
+        {"multiplexing", "keep-alive"},          {"redundancy", "spof"},
+        {"two-servers", "second-server"},        {"brokers", "second-server"},
+        {"connection-servers", "second-server"}, {"monitoring", "alarm"}};
     struct experiment *const *experiments = home_get_experiments(model)->items;
 
     for (size_t i = 0; i < sizeof stories / sizeof *stories; i++)
@@ -135,7 +133,7 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
         {"센티널은 왜 3대인가요?", "sentinels"},
         {"Can one server hold 30,000 chat users?", "chat"},
         {"2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?", "chat"},
-        {"Keep-Alive 헤더란 무엇인가요?", "reuse"},
+        {"Keep-Alive 헤더가 뭔가요?", "reuse"},
         {"When is HTTP/3 faster than HTTP/2?", "protocol"},
         {"Redis Pub/Sub or Kafka between chat servers?", "broker"},
         {"Why separate connection servers from message servers?", "split"},

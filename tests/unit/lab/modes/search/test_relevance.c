@@ -47,11 +47,21 @@ static void the_four_core_questions_are_preselected(void **state)
         {"persistence/data-loss", "Redis는 장애가 나면 데이터가 날아가지 않나요?"},
         {"persistence/data-loss", "Redis가 죽으면 데이터는 어떻게 지키나요?"},
         {"persistence/data-loss", "Does Redis lose data when it crashes?"},
+        {"persistence/data-loss",
+         "레디스는 장애가 나면 데이터가 휘발되는데, 이 리스크를 어떻게 극복하나요?"},
+        {"persistence/data-loss",
+         "휘발성인 Redis를 쓰면서 장애 상황의 데이터 손실에 어떻게 대비하시나요?"},
+        {"websocket/capacity",
+         "RAM 4G, CPU 2G인 Spring 웹소켓 서버라면 connection 수는 얼마가 적당한가요?"},
+        {"websocket/capacity",
+         "스프링 부트 WebSocket, 2 vCPU / 4GB 사양 기준 적정 연결 수가 궁금합니다"},
         {"websocket/capacity", "2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?"},
         {"websocket/capacity", "How many WebSockets can a 4 GB server hold?"},
         {"websocket/capacity", "How many WebSockets fit in 4 GB?"},
         {"redundancy/spof", "SPOF는 어떻게 해결하나요?"},
-        {"keep-alive/header", "Keep-Alive 헤더란 무엇인가요?"},
+        {"keep-alive/header", "Keep-Alive 헤더의 역할이 궁금합니다"},
+        {"keep-alive/header", "keep-alive 헤더는 정확히 무슨 일을 하나요?"},
+        {"redundancy/spof", "Single Point Of Failure, 즉 SPOF가 뭔가요?"},
         {"keep-alive/header", "What is the Keep-Alive header?"},
         {"redundancy/spof", "SPOF란 무엇이고 어떻게 해결하나요?"},
         {"redundancy/spof", "What is a SPOF, and how do we fix it?"}};
@@ -61,6 +71,47 @@ static void the_four_core_questions_are_preselected(void **state)
         const struct search_candidates found = search_find_candidates(&lab->model, cases[i][1]);
         if (!found.is_clear || !is_labelled(&found.items[0], cases[i][0]))
             fail_msg("`%s` does not preselect %s", cases[i][1], cases[i][0]);
+    }
+}
+
+static void a_question_is_sure_or_unsure_or_has_no_candidate(void **state)
+{
+    static const struct {
+        const char *question, *first; /* If nothing fits, there is no first candidate. */
+        bool is_sure;
+    } cases[] = {
+        {"GC 때문에 연결 수를 줄여야 한다는 말이 사실인가?", "garbage-collection/gc", true},
+        {"레디스 백업 주기는 어떻게 정하나요?", "persistence/snapshot-interval", true},
+        {"폴링과 웹소켓 중 어느 쪽이 비용이 더 드나요?", "taxi/cost", true},
+        {"로드밸런서가 한 대뿐이면 그것도 SPOF 아닌가요?", "redundancy/balancer", true},
+        {"스레드 풀 크기는 얼마로 잡아야 하나요?", "ten-connections/pool-size", false},
+        {"종단 간 암호화를 하면 메시지 검색은 어떻게 구현하나요?", NULL, false},
+        {"301과 302 리다이렉트는 뭐가 다른가요?", NULL, false},
+        {"점심은 뭐 먹을까요?", NULL, false}};
+    struct lab *lab = *state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct search_candidates found =
+            search_find_candidates(&lab->model, cases[i].question);
+        if (found.is_clear != cases[i].is_sure || (found.count > 0) != (cases[i].first != NULL) ||
+            (found.count && !is_labelled(&found.items[0], cases[i].first)))
+            fail_msg("`%s` has the wrong outcome", cases[i].question);
+    }
+}
+
+static void a_notification_is_an_alert_only_in_monitoring(void **state)
+{
+    static const char *const cases[][2] = {
+        {"13-queue/consumer-crash", "알림이 사용자에게 두 번 가는 건 어떻게 막나요?"},
+        {"queue/backlog", "알림 서버가 느려지면 알림이 밀리지 않나요?"},
+        {"monitoring/threshold", "알림 임계치는 어떻게 잡나요?"},
+        {"14-alarm/missing-metric", "서버가 죽었는데 프로메테우스 알림은 해소됐다고 와요"}};
+    struct lab *lab = *state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct search_candidates found = search_find_candidates(&lab->model, cases[i][1]);
+        if (!found.count || !is_labelled(&found.items[0], cases[i][0]))
+            fail_msg("`%s` does not offer %s first", cases[i][1], cases[i][0]);
     }
 }
 
@@ -215,6 +266,8 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_known_questions_are_missed),
         cmocka_unit_test(the_four_core_questions_are_preselected),
+        cmocka_unit_test(a_question_is_sure_or_unsure_or_has_no_candidate),
+        cmocka_unit_test(a_notification_is_an_alert_only_in_monitoring),
         cmocka_unit_test(a_study_groups_questions_have_no_miss),
         cmocka_unit_test(a_request_for_a_definition_is_recognized),
         cmocka_unit_test(cues_ignore_inflection_but_not_word_boundaries),

@@ -146,7 +146,7 @@ static void a_question_leads_to_its_answer_or_scene(void **state)
     (void)state;
     static const char *const cases[][2] = {
         {"RDB or AOF against a power cut", "losing data?"},
-        {"What do frequent snapshots cost?", "persistence cost at our size"},
+        {"What do frequent snapshots cost?", "take a snapshot?"},
         {"what does appendfsync always cost", "persistence cost at our size"},
         {"is a short sentinel timeout bad", "silent master?"},
         {"how many websockets fit", "one Spring server hold?"},
@@ -164,7 +164,7 @@ static void a_question_leads_to_its_answer_or_scene(void **state)
         assert_true(search(&lab->model, cases[i][0], &found));
         /* The lesson on the same subject may come first. */
         for (const struct found_row *row = found.rows; row < found.rows + 3; row++)
-            is_offered |= strstr(row->name, cases[i][1]) || strstr(row->words, cases[i][1]);
+            is_offered |= strstr(row->name, cases[i][1]) != NULL;
         if (!is_offered)
             fail_msg("`%s` leads to `%s`", cases[i][0], found.rows[0].name);
     }
@@ -273,7 +273,7 @@ static void a_weak_match_is_only_related(void **state)
     submit_search(lab, "How do I secure a WebSocket connection?");
     assert_shows(lab, "No lesson clearly answers this");
     for (uint32_t i = 0; i < shown->count; i++)
-        assert_int_equal(shown->rows[i].is_related, shown->rows[i].kind <= FOUND_EXPERIMENT);
+        assert_int_equal(shown->rows[i].is_related, shown->rows[i].kind <= FOUND_BELIEF);
     submit_search(lab, "Is a replica a backup?");
     assert_null(shown->note);
     assert_false(shown->rows[0].is_related);

@@ -1,0 +1,221 @@
+/* Tests which result comes first, what its preview says, where it opens, and the results that
+ * appear while a query is typed. */
+#include "tests/unit/fixtures/page_fixture.h"
+
+#include "lab/course/experiment/tradeoffs.h"
+#include "lab/main/subcommands.h"
+#include "lab/modes/explore/explore.h"
+#include "lab/modes/search/index/search.h"
+#include "lab/modes/search/screen.h"
+
+static const struct {
+    const char *query;
+    enum found_kind kind;
+    const char *name, *preview; /* A part of each. */
+} first_results[] = {
+    {"save 60 1000", FOUND_LESSON, "RDB snapshots", "both its seconds and its changes"},
+    {"AOF file growth", FOUND_LESSON, "AOF", "The AOF grows"},
+    {"AOF too big", FOUND_LESSON, "AOF", "The AOF grows"},
+    {"backup interval", FOUND_ANSWER, "take a snapshot?", "Frequent snapshots"},
+    {"백업 주기 딜레마", FOUND_ANSWER, "take a snapshot?", "Frequent snapshots"},
+    {"how often should we snapshot", FOUND_ANSWER, "take a snapshot?", "Frequent snapshots"},
+    {"Redis Cluster", FOUND_LESSON, "Redis Cluster", ""},
+    {"Sentinel or Cluster?", FOUND_ANSWER, "Sentinel or Cluster?", "splits the keys"},
+    {"websocket vs polling", FOUND_ANSWER, "WebSocket or polling?", "Polling costs"},
+    {"real-time location tracking", FOUND_ANSWER, "WebSocket or polling?", "Polling costs"},
+    {"30~60KB", FOUND_BELIEF, "50 KB", "false"},
+    {"60,000 connections", FOUND_BELIEF, "60,000", "false"},
+    {"1,000~2,000 connections", FOUND_BELIEF, "1,000 to 2,000", "partly true"},
+    {"GC overhead", FOUND_ANSWER, "garbage collection", "fills the heap"},
+    {"GC 오버헤드", FOUND_ANSWER, "garbage collection", "fills the heap"},
+    {"blocking vs non-blocking I/O", FOUND_BELIEF, "non-blocking", "partly true"},
+    {"Netty", FOUND_LESSON, "WebSocket", "event loop"},
+    {"4-way handshake", FOUND_LESSON, "TCP connection", "FIN"},
+    {"is HTTP stateless", FOUND_BELIEF, "HTTP is stateless", "false. Stateless means"},
+    {"HTTP/3", FOUND_ANSWER, "HTTP/3", ""},
+    {"DB connection cost", FOUND_LESSON, "TCP connection", "MySQL"},
+    {"Kafka chat", FOUND_ANSWER, "Kafka between chat servers", "Kafka"},
+    {"connection server message server", FOUND_ANSWER, "separate connection servers", "restart"},
+    {"alert threshold", FOUND_ANSWER, "", "threshold"},
+    {"no live upstreams while connecting to upstream", FOUND_DRILL, "", ""},
+    {"Cannot assign requested address", FOUND_LESSON, "TCP connection", "TIME_WAIT"}};
+
+#define FIRST_RESULT_COUNT (sizeof first_results / sizeof *first_results)
+
+static struct found found;
+
+static struct lab *go_home(void **state, int columns, int rows)
+{
+    struct lab *lab = *state;
+    model_home(&lab->model);
+    page_resize(lab, columns, rows);
+    return lab;
+}
+
+static void the_right_result_comes_first(void **state)
+{
+    struct lab *lab = *state;
+    unsigned mismatches = 0;
+    for (size_t i = 0; i < FIRST_RESULT_COUNT; i++) {
+        const struct found_row *row = &found.rows[0];
+        assert_true(search(&lab->model, first_results[i].query, &found));
+        if (row->kind == first_results[i].kind && strstr(row->name, first_results[i].name) &&
+            strstr(row->words, first_results[i].preview) && !row->is_related && !found.note)
+            continue;
+        print_message("%s -> %s: %s\n", first_results[i].query, row->name, row->words);
+        mismatches++;
+    }
+    assert_int_equal(mismatches, 0);
+}
+
+static void every_preview_is_a_whole_sentence(void **state)
+{
+    struct lab *lab = *state;
+    for (size_t i = 0; i < FIRST_RESULT_COUNT; i++) {
+        search(&lab->model, first_results[i].query, &found);
+        for (uint32_t k = 0; k < found.count && found.rows[k].kind <= FOUND_BELIEF; k++) {
+            char plain[sizeof found.rows[k].words];
+            ui_unstyled(plain, sizeof plain, found.rows[k].words);
+            if (!plain[0] || !strchr(".?", plain[strlen(plain) - 1]) || strstr(plain, " ? ") ||
+                strstr(plain, " · "))
+                fail_msg("`%s` previews `%s`", first_results[i].query, plain);
+        }
+    }
+}
+
+static void help_prints_a_preview_without_hidden_figures(void **state)
+{
+    static const char *const cases[][2] = {
+        {"Cannot assign requested address", "TIME_WAIT"},
+        {"is HTTP stateless", "outage '#list=beliefs&step=stateless'"}};
+    static char output[16384];
+    (void)state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_true(help_search(cases[i][0], HELP_SEARCH_BEST, &TEXT_CLEARED(output), LANGUAGE_EN));
+        assert_non_null(strstr(output, cases[i][1]));
+        assert_null(strstr(output, " ?"));
+    }
+}
+
+static void submit_search(struct lab *lab, const char *query)
+{
+    type(lab, "/");
+    field_set(&lab->model.field, query);
+    press(lab, KEY_CODE_ENTER);
+}
+
+static void a_passage_omits_its_sentences_with_figures(void **state)
+{
+    struct lab *lab = go_home(state, 120, 40);
+    submit_search(lab, "save 60 1000");
+    press(lab, KEY_CODE_ENTER);
+
+    assert_shows(lab, "Each pair of seconds and changes");
+    assert_shows(lab, "also gives the figures");
+    assert_hides(lab, "saved only");
+}
+
+static void a_belief_opens_from_its_result(void **state)
+{
+    struct lab *lab = go_home(state, 80, 24);
+    submit_search(lab, "is HTTP stateless");
+    assert_shows(lab, "This belief is false.");
+
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(lab->model.screen->name, "beliefs");
+    assert_shows(lab, "HTTP is stateless");
+}
+
+static void open_first_result_of_kind(struct lab *lab, const char *query, enum found_kind kind)
+{
+    struct found *results = found_of(&lab->model);
+    submit_search(lab, query);
+    while (results->rows[results->cursor].kind != kind)
+        assert_true(++results->cursor < results->count);
+    found_open_selected(&lab->model);
+}
+
+static void a_result_opens_on_the_setting_that_matched(void **state)
+{
+    struct lab *lab = go_home(state, 120, 40);
+    const struct explore *explore = explore_get_state(&lab->model);
+
+    open_first_result_of_kind(lab, "Redis snapshot interval", FOUND_EXPERIMENT);
+    assert_string_equal(explore->experiment->controls[explore->position.tab].name, "every");
+    assert_true(
+        plan_has_control(explore->experiment, &explore->position.plan, explore->position.tab));
+
+    go_home(state, 120, 40);
+    open_first_result_of_kind(lab, "Redis snapshot every minute", FOUND_ANSWER);
+    const struct tradeoffs *table = explore->experiment->tradeoffs;
+    assert_string_equal(table->options[explore->tradeoffs.cursor.option].name, "60s");
+}
+
+static void type_and_wait(struct lab *lab, const char *text)
+{
+    type(lab, text);
+    page_wait(lab, FRAME_NS);
+}
+
+static void results_follow_the_typed_text(void **state)
+{
+    struct lab *lab = go_home(state, 80, 24);
+    type_and_wait(lab, "/sentin");
+    assert_shows(lab, "Redis Sentinel");
+    assert_ptr_equal(lab->model.asking, FIELD_SEARCH);
+    assert_false(search_prompt_has_work(&lab->model));
+
+    field_set(&lab->model.field, "백업 주기");
+    page_wait(lab, FRAME_NS);
+    assert_shows(lab, "take a snapshot?");
+    assert_hides(lab, "Redis Sentinel");
+
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
+    assert_hides(lab, "take a snapshot?");
+}
+
+static void the_typed_results_take_keys_and_clicks(void **state)
+{
+    struct lab *lab = go_home(state, 80, 24);
+    type_and_wait(lab, "/websoc");
+    press(lab, KEY_CODE_DOWN);
+    assert_ptr_equal(lab->model.screen, PLACE_FOUND);
+    assert_string_equal(found_of(&lab->model)->query, "websocket");
+    assert_int_equal(found_of(&lab->model)->cursor, 1);
+
+    page_resize(lab, 40, 33);
+    type_and_wait(lab, "/replica backup");
+    page_assert_nothing_cut(lab);
+    page_click_on(lab, "Is a replica a backup?");
+    assert_null(lab->model.asking);
+    assert_true(explore_is_shown(&lab->model));
+}
+
+static int open_shared_lab(void **state)
+{
+    *state = open_lab(LANGUAGE_EN);
+    return 0;
+}
+
+static int close_shared_lab(void **state)
+{
+    close_lab(*state);
+    return 0;
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_right_result_comes_first),
+        cmocka_unit_test(every_preview_is_a_whole_sentence),
+        cmocka_unit_test(a_passage_omits_its_sentences_with_figures),
+        cmocka_unit_test(a_belief_opens_from_its_result),
+        cmocka_unit_test(a_result_opens_on_the_setting_that_matched),
+        cmocka_unit_test(results_follow_the_typed_text),
+        cmocka_unit_test(the_typed_results_take_keys_and_clicks),
+        cmocka_unit_test(help_prints_a_preview_without_hidden_figures),
+    };
+    return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
+}
