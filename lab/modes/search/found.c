@@ -9,6 +9,7 @@
 
 #define TAG_COLUMNS  12
 #define NAME_COLUMNS 38
+#define CLAIM_ROWS   2
 
 /* A conclusion marks its code with backticks. */
 static struct found_row get_styled_row(const struct found *found, uint32_t index)
@@ -76,11 +77,10 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
                                .columns = canvas->phone ? inside.columns : 0};
     if (row->passage_number)
         button.label = tr(model->language, "Read the passage", "해당 부분 읽기");
-    if (found == found_of(model)) { /* While the query is typed, Enter belongs to the prompt. */
+    const bool is_typing = found != found_of(model); /* Enter then belongs to the prompt. */
+    if (!is_typing) {
         inside.rows--;
         ui_button(canvas, inside.row + inside.rows, inside.column, &button);
-    } else {
-        canvas_spot(canvas, area.row, area.column, area.rows, area.columns, spot_row(0));
     }
     inside.columns = ui_min(inside.columns, PAGE_TEXT_COLUMNS);
     /* Its row may have cut the name short. */
@@ -90,6 +90,18 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
         inside.rows -= rows;
     }
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, row->words);
+    if (is_typing)
+        canvas_spot(canvas, area.row, area.column, area.rows, area.columns, spot_row(0));
+}
+
+/* The card keeps its height while the selection moves, and a belief's card also has its claim. */
+static int measure_card(const struct found *found, const struct canvas *canvas)
+{
+    const int rows = canvas->phone ? 12 : 7;
+    for (uint32_t i = 0; i < found->count; i++)
+        if (found->rows[i].kind == FOUND_BELIEF)
+            return rows + CLAIM_ROWS;
+    return rows;
 }
 
 void found_draw_results(const struct model *model, struct canvas *canvas, const struct found *found)
@@ -119,7 +131,7 @@ void found_draw_results(const struct model *model, struct canvas *canvas, const 
     if (!found->count)
         return;
     list.row++;
-    int card_rows = canvas->phone ? 12 : 7;
+    int card_rows = measure_card(found, canvas);
     list.rows = ui_min((int)found->count, body.row + body.rows - card_rows - list.row - 2);
     draw_card(model, canvas,
               (struct rect){list.row + list.rows + 1, body.column, card_rows, body.columns}, found);

@@ -187,14 +187,13 @@ static void add_course_row(struct found *found, struct model *model, struct foun
 
     const struct experiment *experiment = home_get_experiments(model)->items[row.experiment];
     char title[sizeof row.name];
+    struct text to = TEXT_CLEARED(title);
     if (row.kind == FOUND_ANSWER)
-        text_add(&TEXT_CLEARED(title),
-                 questions_get_table(experiment, row.question)->question.in[language]);
+        text_add(&to, questions_get_table(experiment, row.question)->question.in[language]);
     else
-        text_add(&TEXT_CLEARED(title), experiment->title.in[language]);
+        text_add(&to, experiment->title.in[language]);
     if (row.scene_number)
-        text_printf(&TEXT(title), ": %s",
-                    experiment->scenes[row.scene_number - 1].button.in[language]);
+        text_printf(&to, ": %s", experiment->scenes[row.scene_number - 1].button.in[language]);
     found_add_row(found, row, title, NULL);
 }
 

@@ -5,7 +5,7 @@
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/main/subcommands.h"
 #include "lab/modes/explore/explore.h"
-#include "lab/modes/search/index/search.h"
+#include "lab/modes/search/index/index.h"
 #include "lab/modes/search/screen.h"
 
 static const struct {
@@ -127,6 +127,28 @@ static void a_belief_opens_from_its_result(void **state)
     assert_shows(lab, "HTTP is stateless");
 }
 
+static void every_belief_is_found_with_its_verdict_and_fits_its_card(void **state)
+{
+    struct lab *lab = *state;
+    struct found *results = found_of(&lab->model);
+    const struct beliefs *beliefs = &search_index_get(&lab->model)->beliefs;
+    assert_true(beliefs->count > 0);
+
+    for (int i = 0; i < beliefs->count; i++) {
+        go_home(state, 80, 24);
+        submit_search(lab, beliefs->items[i].claim.in[LANGUAGE_EN]);
+        const struct found_row *row =
+            found_find_row(results, &(struct found_row){FOUND_BELIEF, .belief = (uint32_t)i});
+        assert_non_null(row);
+        results->cursor = (uint32_t)(row - results->rows);
+
+        assert_shows(lab, "This belief is");
+        page_assert_nothing_cut(lab);
+        page_resize(lab, 40, 28);
+        page_assert_nothing_cut(lab);
+    }
+}
+
 static void open_first_result_of_kind(struct lab *lab, const char *query, enum found_kind kind)
 {
     struct found *results = found_of(&lab->model);
@@ -212,6 +234,7 @@ int main(void)
         cmocka_unit_test(every_preview_is_a_whole_sentence),
         cmocka_unit_test(a_passage_omits_its_sentences_with_figures),
         cmocka_unit_test(a_belief_opens_from_its_result),
+        cmocka_unit_test(every_belief_is_found_with_its_verdict_and_fits_its_card),
         cmocka_unit_test(a_result_opens_on_the_setting_that_matched),
         cmocka_unit_test(results_follow_the_typed_text),
         cmocka_unit_test(the_typed_results_take_keys_and_clicks),
