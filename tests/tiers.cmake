@@ -75,7 +75,7 @@ label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|les
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks
             chrome embed file_editor leaving home_stages)
-label_tests(costly NAMED "meeting(_(answers|explore|kept|live|numbers|planner|questions|rounds|summary|topics))?" share_text app_design design_menus
+label_tests(costly NAMED "meeting(_(answers|explore|kept|live|numbers|questions|rounds|summary|topics))?" share_text app_design design_menus
             level_designs incident_check diagnosis_screen "oncall(_closed)?" app_on_call on_call_group "verdicts(_incidents)?")
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies "world_(waiting-room|load-time-formats)"

@@ -71,7 +71,6 @@ void meeting_record_entries(struct model *model)
     }
 }
 
-/* A figure that is still being computed appears as the table shows it. */
 static void append_shown_prose(struct text *to, const char *prose,
                                const struct tradeoffs_report *report)
 {

@@ -94,8 +94,9 @@ static bool fill_cell_placeholder(void *user, const char *placeholder, struct te
     if (!row && context->awaited)
         context->awaited[cell.option][cell.column] = true;
     if (!row)
-        text_add(to, "...");
-    else if (fact == TRADEOFFS_CHANGES)
+        return true;
+
+    if (fact == TRADEOFFS_CHANGES)
         append_change_labels(to, context->report, row->result.tuning.changes);
     else if (fact != TRADEOFFS_FIGURE)
         text_add_grouped(to, tradeoffs_get_fact(fact, &row->result));
@@ -104,20 +105,11 @@ static bool fill_cell_placeholder(void *user, const char *placeholder, struct te
     return true;
 }
 
-bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose)
-{
-    struct cell_context context = {.report = report};
-    lesson_prose(to, prose, fill_cell_placeholder, &context);
-    return !context.has_pending_cell;
-}
-
 /* Appends whole sentences up to the first one that quotes a pending cell, and returns false if
  * there is such a sentence. */
-static bool append_known_sentences(struct text *to, struct tradeoffs_report *report,
-                                   const char *prose)
+static bool fill_known_sentences(struct text *to, struct cell_context context, const char *prose)
 {
     while (*prose) {
-        struct cell_context context = {.report = report, .awaited = report->is_awaited};
         char sentence[EXPLORE_TEXT_BYTES] = "", filled[EXPLORE_TEXT_BYTES] = "";
         size_t bytes = lesson_sentence_length(prose);
         text_add_bytes(&TEXT(sentence), prose, bytes);
@@ -128,6 +120,28 @@ static bool append_known_sentences(struct text *to, struct tradeoffs_report *rep
         prose += bytes + strspn(prose + bytes, " \n");
     }
     return true;
+}
+
+static void append_simulating(struct text *to, enum language language)
+{
+    text_printf(to, "%s%s", to->used ? " " : "",
+                tr(language, "Simulating...", "시뮬레이션하고 있습니다..."));
+}
+
+bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose)
+{
+    if (fill_known_sentences(to, (struct cell_context){.report = report}, prose))
+        return true;
+    append_simulating(to, report->language);
+    return false;
+}
+
+/* This also records the cells that the next sentence waits for. */
+static bool append_known_sentences(struct text *to, struct tradeoffs_report *report,
+                                   const char *prose)
+{
+    return fill_known_sentences(
+        to, (struct cell_context){.report = report, .awaited = report->is_awaited}, prose);
 }
 
 static void await_conditions(struct tradeoffs_report *report,
@@ -195,16 +209,12 @@ void tradeoffs_write_answer(struct tradeoffs_report *report)
     struct text answer = TEXT_CLEARED(report->answer);
     bool is_complete = append_recommendation(&answer, report);
     report->advice_bytes = lesson_sentence_length(report->answer);
+    for (int i = 0; is_complete && i < table->sentence_count; i++)
+        if (evaluate_sentence(report, &table->answers[i]) == SENTENCE_TRUE)
+            is_complete = append_known_sentences(&answer, report,
+                                                 table->answers[i].text.in[report->language]);
     if (!is_complete)
-        text_printf(&answer, "%s%s", answer.used ? " " : "",
-                    tr(report->language, "Simulating...", "시뮬레이션하고 있습니다..."));
-    for (int i = 0; is_complete && i < table->sentence_count; i++) {
-        if (evaluate_sentence(report, &table->answers[i]) != SENTENCE_TRUE)
-            continue;
-        text_add(&answer, answer.used ? " " : "");
-        lesson_prose(&answer, table->answers[i].text.in[report->language], fill_cell_placeholder,
-                     &(struct cell_context){.report = report});
-    }
+        append_simulating(&answer, report->language);
     report->prose_bytes = answer.used;
     if (is_complete && !table->has_chart && has_estimated_limit(report))
         text_printf(&answer, "%s%s", answer.used ? " " : "",

@@ -80,7 +80,8 @@ const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language l
 void tradeoffs_write_labels(struct tradeoffs_report *report);
 /* Writes the answer, the awaited cells and the recommended option from the known figures. */
 void tradeoffs_write_answer(struct tradeoffs_report *report);
-/* Appends the prose with its {OPTION:COLUMN} figures, and returns false if one is still pending. */
+/* Appends the prose with its {OPTION:COLUMN} figures, and returns false if one is still pending.
+ * "Simulating..." then replaces that figure's sentence and the rest. */
 bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose);
 /* Returns the result of the option's search, which is empty until it has chosen its changes. */
 const struct experiment_result *tradeoffs_find_search_result(const struct tradeoffs_report *report,

@@ -182,7 +182,7 @@ static void a_recommendation_arrives_sentence_by_sentence(void **state)
     assert_string_equal(get_answer(), "Use AOF. It acks 30. Measure it.");
     assert_int_equal(answer_make_report()->advice_bytes, strlen("Use AOF."));
     answer_set_cell(1, 0, 5);
-    assert_string_equal(get_answer(), "Use AOF. It acks 30. RDB acks .... Measure it.");
+    assert_string_equal(get_answer(), "Use AOF. It acks 30. Simulating...");
     answer_set_cell(0, 0, 0);
     assert_string_equal(get_answer(), "Nothing helps. Measure it.");
     assert_text_has(tradeoffs_get_option_caution(answer_make_report(), 2),

@@ -53,7 +53,8 @@ static void keys_work_while_the_cells_are_pending(void **state)
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 80, 24);
     (void)state;
     type(lab, "]");
-    assert_shows(lab, "With ten threads, ... requests fail.");
+    assert_hides(lab, "With ten threads");
+    assert_shows(lab, "Simulating...");
     assert_shows(lab, "Suits: A slow API");
     press(lab, KEY_CODE_UP);
     assert_shows(lab, "Suits: A fast API");
