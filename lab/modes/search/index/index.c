@@ -261,7 +261,7 @@ static void index_add_text(void *user, const char *text, float weight, bool is_s
         meanings_collect(&meanings, writer->thesaurus, &phrase);
         for (unsigned i = 0; i < meanings.count; i++)
             bm25_add_token(writer->index, writer->document, meanings.items[i].id, weight);
-        if (writer->keyword_owner && weight == CORPUS_KEYWORD)
+        if (writer->keyword_owner && weight >= CORPUS_KEYWORD)
             index_add_wording(writer->keyword_owner, writer->document, &meanings);
         text += length;
     }

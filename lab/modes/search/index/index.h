@@ -19,7 +19,7 @@ struct search_document {
     int scene_number;  /* From 1, or 0 if it is no scene. */
     int belief_number; /* From 1, or 0. A belief's target is the experiment of its run. */
     bool is_question;  /* It is false for a title whose content has questions of its own. */
-    /* A question's wordings are itself in each language, and then the phrases of its `words`. */
+    /* A question's wordings are itself in each language, and then its clauses and its `words`. */
     uint32_t first_wording, wording_count;
 };
 

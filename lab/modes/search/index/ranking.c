@@ -11,7 +11,7 @@
 
 /* A wrong preselection and a wrong "nothing fits" both cost more than asking the host to choose. */
 #define RANKING_SURE         0.72
-#define RANKING_NOTHING_FITS 0.85
+#define RANKING_NOTHING_FITS 0.75
 
 /* The order of the index breaks ties, so a word that only a lesson's prose has finds the lesson. */
 static int ranking_compare(const void *left, const void *right)
@@ -79,36 +79,31 @@ static int ranking_compare_judged(const void *left, const void *right)
     return ranking_compare(&a->ranked, &b->ranked);
 }
 
-/* The questions trade places with each other, so that the other documents keep their ranks. */
 static void ranking_judge_questions(struct ranking *ranking, const struct search_index *index,
                                     const struct ranking_query *query)
 {
-    struct ranked_document *places[RANKING_JUDGED];
     double total_odds = 1; /* Those of "nothing fits". */
 
     for (uint32_t i = 0; i < ranking->count && ranking->judged_count < RANKING_JUDGED; i++) {
         if (!ranking->items[i].document->is_question)
             continue;
-        places[ranking->judged_count] = &ranking->items[i];
 
         struct judged_question *judged = &ranking->judged[ranking->judged_count++];
         judged->ranked = ranking->items[i];
-        judged->evidence = evidence_measure(index, query, &judged->ranked, places[0]->score);
+        judged->evidence =
+            evidence_measure(index, query, &judged->ranked, ranking->judged[0].ranked.score);
         judged->probability = evidence_get_odds(&judged->evidence);
         total_odds += judged->probability;
     }
-    qsort(ranking->judged, ranking->judged_count, sizeof *ranking->judged, ranking_compare_judged);
 
-    for (uint32_t i = 0; i < ranking->judged_count; i++) {
+    for (uint32_t i = 0; i < ranking->judged_count; i++)
         ranking->judged[i].probability /= total_odds;
-        places[i]->document = ranking->judged[i].ranked.document;
-        places[i]->lesson = ranking->judged[i].ranked.lesson;
-    }
+    qsort(ranking->judged, ranking->judged_count, sizeof *ranking->judged, ranking_compare_judged);
     ranking->nothing_fits = 1 / total_odds >= RANKING_NOTHING_FITS;
 }
 
 /* A lesson's title or a belief has few words, so it often scores a little more than the sure
- * answer. Another answer keeps its place. */
+ * answer. A table whose own question matches best keeps its place. */
 static void ranking_promote_answer(struct ranking *ranking)
 {
     const struct ranked_document answer = ranking->judged[0].ranked;
@@ -116,7 +111,9 @@ static void ranking_promote_answer(struct ranking *ranking)
     uint32_t rank = 0;
     while (items[rank].document != answer.document)
         rank++;
-    if (items[0].document->target.question != SEARCH_ABSENT ||
+
+    const struct search_candidate *first = &items[0].document->target;
+    if ((first->question != SEARCH_ABSENT && !first->entry) ||
         items[rank].score < RANKING_PROMOTED_SHARE * items[0].score)
         return;
 
