@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "lab/course/experiment/topics.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/path/home.h"
 #include "lab/course/path/home_experiments.h"
@@ -17,8 +18,11 @@
 #define LESSON_PASSAGE_MIN   1.5
 #define ANSWER_PASSAGE_MIN   3.0
 #define ANSWER_PASSAGE_SHARE 0.33 /* Of the whole query. */
-/* Code has many common words in another sense, such as nginx's `location`. */
-#define CODE_PASSAGE_SHARE 0.25
+/* Code has common words in another sense, such as nginx's `location`, and a row with an entry has
+ * its answer already. Their passages need these shares of the query, or else a total IDF. */
+#define CODE_PASSAGE_SHARE  0.5
+#define ENTRY_PASSAGE_SHARE 0.25
+#define SURE_PASSAGE_MIN    9.0
 
 struct excerpt {
     const struct ranking *ranking;
@@ -83,6 +87,17 @@ static double sum_query_idfs(const struct ranking *ranking)
     return total;
 }
 
+static double excerpt_get_passage_min(const struct found_row *row, const struct passage *passage,
+                                      const struct ranking *rest)
+{
+    double share = 0;
+    if (passage->syntax[0])
+        share = CODE_PASSAGE_SHARE;
+    else if (row->entry)
+        share = ENTRY_PASSAGE_SHARE;
+    return fmin(SURE_PASSAGE_MIN, share * sum_query_idfs(rest));
+}
+
 /* The query may be in the other language, whose passages correspond if there are as many. */
 static void find_passage(struct found_row *row, const struct model *model,
                          const struct ranking *rest, double best)
@@ -100,7 +115,7 @@ static void find_passage(struct found_row *row, const struct model *model,
         for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
             *at = ' ';
         double score = score_sentence(rest, text, strlen(text));
-        if (passages->items[i].syntax[0] && score < CODE_PASSAGE_SHARE * sum_query_idfs(rest))
+        if (score < excerpt_get_passage_min(row, &passages->items[i], rest))
             continue;
         if (score > best && !passages->items[i].is_rejected_fix) {
             best = score;
@@ -121,7 +136,8 @@ static void consider_answer(struct excerpt *excerpt, struct found_row *row,
     corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
 }
 
-/* Returns whether the preview is a sentence of the row's passage. Code has none. */
+/* Returns whether the preview is a sentence of the row's passage. Code has none, and a sentence
+ * beside a figure may depend on the one that is omitted. */
 static bool excerpt_preview_passage(struct found_row *row, const struct model *model,
                                     const struct ranking *ranking)
 {
@@ -143,7 +159,7 @@ static bool excerpt_preview_passage(struct found_row *row, const struct model *m
 
     const struct passage *passage =
         &passages_list(model, row, model->language)->items[row->passage_number - 1];
-    if (passage->syntax[0])
+    if (passage->syntax[0] || passage_has_figure(passage->text, strlen(passage->text)))
         return false;
 
     char text[PASSAGE_BYTES];
@@ -178,8 +194,17 @@ static bool excerpt_is_entry_of(const struct faq_entry *entry, const struct foun
     const struct experiment *experiment = home_get_experiments(model)->items[row->experiment];
     if (row->kind == FOUND_EXPERIMENT)
         return strcmp(entry->experiment, experiment->name) == 0;
-    return strcmp(entry->table_experiment, experiment->name) == 0 &&
-           strcmp(entry->table, questions_get_name(experiment, row->question)) == 0;
+    if (!entry->table_experiment[0])
+        return false;
+
+    /* The entry may name the table in another experiment that includes it. */
+    const int owner_index = home_find_experiment(model, entry->table_experiment);
+    if (owner_index == EXPERIMENT_NONE)
+        return false;
+    const struct experiment *owner = home_get_experiments(model)->items[owner_index];
+    const int question = questions_parse_name(owner, entry->table, &(struct error){0});
+    return question != EXPERIMENT_NONE &&
+           topics_is_same_question(owner, question, experiment, row->question);
 }
 
 static const struct faq_entry *excerpt_find_entry(const struct found_row *row,

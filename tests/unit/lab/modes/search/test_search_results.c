@@ -32,7 +32,7 @@ static const struct {
     {"Netty", FOUND_LESSON, "WebSocket", "event loop"},
     {"4-way handshake", FOUND_LESSON, "TCP connection", "FIN"},
     {"is HTTP stateless", FOUND_BELIEF, "HTTP is stateless", "false. Stateless means"},
-    {"HTTP/3", FOUND_ANSWER, "HTTP/3", ""},
+    {"HTTP/3", FOUND_ANSWER, "HTTP/3", "HTTP/3"},
     {"DB connection cost", FOUND_LESSON, "TCP connection", "MySQL"},
     {"Kafka chat", FOUND_ANSWER, "Kafka between chat servers", "Kafka"},
     {"connection server message server", FOUND_ANSWER, "separate connection servers", "restart"},
@@ -114,6 +114,13 @@ static void a_passage_omits_its_sentences_with_figures(void **state)
     assert_shows(lab, "Each pair of seconds and changes");
     assert_shows(lab, "also gives the figures");
     assert_hides(lab, "saved only");
+}
+
+static void one_common_word_makes_no_passage(void **state)
+{
+    struct lab *lab = *state;
+    assert_true(search(&lab->model, "AOF file growth", &found));
+    assert_int_equal(found.rows[0].passage_number, 0);
 }
 
 static void a_belief_opens_from_its_result(void **state)
@@ -233,6 +240,7 @@ int main(void)
         cmocka_unit_test(the_right_result_comes_first),
         cmocka_unit_test(every_preview_is_a_whole_sentence),
         cmocka_unit_test(a_passage_omits_its_sentences_with_figures),
+        cmocka_unit_test(one_common_word_makes_no_passage),
         cmocka_unit_test(a_belief_opens_from_its_result),
         cmocka_unit_test(every_belief_is_found_with_its_verdict_and_fits_its_card),
         cmocka_unit_test(a_result_opens_on_the_setting_that_matched),
