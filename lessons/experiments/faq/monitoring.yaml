@@ -45,11 +45,11 @@
   table: monitoring/paging
   en:
     question: "Why does the queue alert miss a slow chat under light traffic?"
-    conclusion: "Light traffic builds no queue, and `StompOrder` hides one, so only the latency of messages shows the slowdown."
+    conclusion: "Light traffic builds no queue, so only the latency of messages shows the slowdown."
     fix: "Add the latency rule `ChatSlow` (`outage checklist prometheus-latency`)."
     words: "latency alert, light traffic, quiet hours, empty queue but slow, histogram_quantile, StompOrder, ChatSlow"
   ko:
     question: "트래픽이 적을 때 큐 알림은 왜 느린 채팅을 놓치나요?"
-    conclusion: "트래픽이 적으면 큐가 쌓이지 않고 `StompOrder`는 적체를 가리므로, 메시지의 지연 시간으로만 알 수 있습니다."
+    conclusion: "트래픽이 적으면 큐가 쌓이지 않으므로, 메시지의 지연 시간으로만 알 수 있습니다."
     fix: "지연 시간 규칙인 `ChatSlow`를 추가하세요(`outage checklist prometheus-latency`)."
     words: "지연 시간 알림, 적은 트래픽, 한산한 시간, 큐는 비었는데 느림, histogram_quantile, StompOrder, ChatSlow"

@@ -17,7 +17,7 @@
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
                                       "2. 2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?\n"
-                                      "3. Keep-Alive 헤더란 무엇인가요?\n"
+                                      "3. Keep-Alive 헤더는 어떤 헤더인가요?\n"
                                       "4. SPOF란 무엇이고 어떻게 해결하나요?\n";
 
 static unsigned count_occurrences(const char *text, const char *needle)
@@ -153,7 +153,8 @@ static void assert_summary_has_answers(const struct where *location)
     text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n- **결론**: ");
-    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n- **결론**: Keep-Alive 헤더는 ");
+    assert_contains(page,
+                    "## Keep-Alive 헤더는 어떤 헤더인가요?\n\n- **결론**: Keep-Alive 헤더는 ");
     assert_null(strstr(page, "**정의**"));
     assert_contains(page, "10초마다 메시지를 보내고 저장에 10 ms");
     assert_contains(page, "appendonly yes");
