@@ -24,7 +24,7 @@ def restart_with(redis: Redis, config: str) -> None:
 
 @pasted("persistence")
 def only_editing_the_config_starts_redis_empty(workspace: Workspace, lab: Lab) -> None:
-    expect_match("to redis.conf and restart, Redis starts empty", lab.answer("persistence", "loss").warning)
+    expect_match("restart with .*appendonly yes.*, Redis starts empty", lab.answer("persistence", "loss").warning)
     redis = start_with_keys(workspace)
     restart_with(redis, "appendonly yes\n")
     expect_equal(redis.keys(), 0, "keys after only editing redis.conf")

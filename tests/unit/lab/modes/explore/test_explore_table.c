@@ -61,7 +61,7 @@ static void an_outages_bars_grow_and_include_waiting_requests(void **state)
     /* The restart serves no more orders, but lets them wait instead of failing. */
     const int cells = count_bar_cells(lab, "  Do nothing");
     assert_in_range(early_cells, 1, cells / 2);
-    assert_int_equal(count_bar_cells(lab, "3 Restart the app"), cells);
+    assert_int_equal(count_bar_cells(lab, "3 Only restart the app"), cells);
     assert_has(find_row(lab, "Result"), "Waiting");
     close_lab(lab);
 }

@@ -111,7 +111,7 @@ static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **state)
     static const char *const rows[][3] = {
         {"persistence.story", "reads never wait", "one thread runs every command"},
         {"keep-alive.story", "reuse needs a header", "only HTTP/1.0"},
-        {"redundancy", "(edge-1) You may have assumed", "took over in about 3 s"}};
+        {"redundancy", "(edge-1) You may have assumed", "requests resumed after about 3 s"}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct where place = place_make();

@@ -166,7 +166,7 @@ static void a_story_explains_its_surprising_figures(void **state)
     } stories[] = {
         {"#explore=master-failure&step=try",
          {"2 of 3 Sentinels up", "detection 6.1 s + vote 1.0 s + app's switch 4.8 s", "11.9 s down",
-          "made the app switch sooner", "Total downtime", "orders failed for about 13 s"}},
+          "acknowledged but never copied", "Total downtime", "orders failed for about 13 s"}},
         {"#explore=persistence&step=try&tour=story", {"Orders served", "Read latency"}},
         {"#explore=websocket&step=try&tour=story",
          {"nearly full at only 8,000", "the restart emptied the queue", "keep 5 threads busy"}},
