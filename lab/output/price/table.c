@@ -245,6 +245,24 @@ static bool find_user_price_table(struct text *path)
             join_existing_path(folder, "/briefs/prices.lab", path));
 }
 
+/* A user's table may have no `traffic` line, and then the built-in price applies. */
+static void prices_inherit_traffic_price(struct prices *prices, const char *built_in_folder)
+{
+    char path[CONTENT_PATH_BYTES];
+    struct error error = {0};
+    size_t bytes = 0;
+    if (!join_existing_path(built_in_folder, "/prices.lab", &TEXT(path)))
+        return;
+
+    struct prices built_in;
+    char *text = text_file_read(path, &bytes, &error);
+    if (text && prices_read(&built_in, path, text)) {
+        prices->has_traffic_price = built_in.has_traffic_price;
+        prices->traffic_cents_per_tb = built_in.traffic_cents_per_tb;
+    }
+    free(text);
+}
+
 bool prices_load(struct prices *prices)
 {
     char path[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES], real_path[CONTENT_PATH_BYTES];
@@ -266,6 +284,8 @@ bool prices_load(struct prices *prices)
     bool succeeded = prices_read(prices, path, text);
     prices->is_user_table = is_user_table;
     free(text);
+    if (succeeded && has_home && !prices->has_traffic_price)
+        prices_inherit_traffic_price(prices, home);
     return succeeded;
 }
 

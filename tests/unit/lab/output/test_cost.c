@@ -128,6 +128,11 @@ static void only_the_traffic_to_clients_since_the_mark_is_billed(void **state)
 
     write_test_file(&location, "prices.lab", "price cores=4 ram=16GiB 84 USD 118,000 KRW\n");
     assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
+    /* A table without a traffic price uses the built-in one. */
+    assert_int_equal(place_outage(&location, "run w.lab --lang en", said, sizeof said), 0);
+
+    write_test_file(&location, "prices.lab",
+                    "price cores=4 ram=16GiB 84 USD 118,000 KRW\ntraffic 0 USD per TB\n");
     assert_int_not_equal(place_outage(&location, "run w.lab --lang en", said, sizeof said), 0);
     assert_has_text(said, "expected world.total_cost");
     assert_null(strstr(said, "expected world.cost"));
