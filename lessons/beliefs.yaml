@@ -3,15 +3,16 @@
 - id: aof
   verdict: "true"
   run: "#explore=persistence,question=loss&step=tradeoffs"
+  watch: "#explore=persistence,question=loss,persistence=rdb,p@71.6s&compare=persistence"
   figures: {rdb: "rdb:lost", both: "both:lost", small: "rdb:size", large: "both:size"}
   expect: ["rdb > 2000", "both <= 200", "large > small"]
   en:
-    claim: "Redis can lose its data in a failure, so use snapshots and the append-only file (AOF) together."
-    reason: "With snapshots alone, a power cut loses {rdb} orders, because everything since the last snapshot exists only in memory. The AOF also logs each write to disk, which cuts the loss to {both} orders, but grows the files from {small} to {large}."
+    claim: "Redis can lose data in a failure, so it should both save copies of its data (snapshots) and log its writes (AOF)."
+    reason: "With snapshots alone, a power cut loses {rdb} orders, because everything since the last snapshot exists only in memory. The AOF saves new writes to disk once a second, which cuts the loss to {both} orders, but grows the files from {small} to {large}."
     words: "RDB and AOF together, mix RDB and AOF, volatile"
   ko:
-    claim: "Redis는 장애가 나면 데이터를 잃을 수 있으니 스냅샷과 AOF를 함께 써야 한다."
-    reason: "스냅샷만 쓰면 마지막 스냅샷 이후의 데이터는 메모리에만 있으므로 정전 때 주문 {rdb}건이 유실됩니다. 모든 쓰기를 디스크에 기록하는 AOF를 함께 켜면 유실은 {both}건으로 줄지만, 파일은 {small}에서 {large}로 커집니다."
+    claim: "Redis는 장애 때 데이터를 잃을 수 있으니, 전체 데이터 저장(스냅샷)과 쓰기 기록(AOF)을 함께 써야 한다."
+    reason: "스냅샷만 쓰면 마지막 스냅샷 이후의 데이터는 메모리에만 있으므로 정전 때 주문 {rdb}건이 유실됩니다. 새 쓰기를 1초에 한 번 디스크에 기록하는 AOF를 함께 켜면 유실은 {both}건으로 줄지만, 파일은 {small}에서 {large}로 커집니다."
     words: "RDB AOF 혼용, 휘발"
 
 - id: save-rule
@@ -23,11 +24,11 @@
   expect: ["many > one", "one > 3000"]
   en:
     claim: "Redis takes a snapshot after a set time or after a set number of changes, whichever comes first."
-    reason: "Redis waits for both, so the rule `save 15 10000` takes a snapshot only when 15 s have passed and 10,000 changes have been made. Here the changes take longer than 15 s, so a power cut can lose up to {many} orders, instead of {one} with `save 15 1`."
+    reason: "Redis waits for both, so a rule of 15 s and 10,000 changes takes no snapshot until the time has passed and the changes have been made. Here the changes take longer than 15 s, so a power cut can lose up to {many} orders."
     words: "save rule, save seconds changes, snapshot condition, time or changes"
   ko:
     claim: "Redis는 정해 둔 시간과 변경 건수 중 하나만 채워도 스냅샷을 저장한다."
-    reason: "두 조건을 모두 채워야 하므로, `save 15 10000` 규칙은 15초가 지나고 변경도 10,000건이 쌓여야 스냅샷을 저장합니다. 이 실험에서는 변경이 쌓이는 데 15초보다 오래 걸려서, 정전 때 유실될 수 있는 주문이 `save 15 1`일 때의 {one}건에서 {many}건으로 늘어납니다."
+    reason: "두 조건을 모두 채워야 하므로, 15초와 10,000건으로 정했다면 15초가 지나고 변경도 10,000건이 쌓여야 스냅샷을 저장합니다. 이 실험에서는 변경이 쌓이는 데 15초보다 오래 걸려서, 정전 때 주문이 최대 {many}건 유실될 수 있습니다."
     words: "save 규칙, 스냅샷 조건, 시간 또는 변경 건수"
 
 - id: interval
@@ -41,16 +42,17 @@
   expect: ["frequent-loss < rare-loss", "frequent-disk > rare-disk"]
   en:
     claim: "Frequent snapshots add load, and rare snapshots lose more data."
-    reason: "If Redis takes a snapshot every second instead of every minute, the most orders that a power cut can lose fall from {rare-loss} to {frequent-loss}. But each snapshot writes all the data again, so Redis writes {frequent-disk} to disk instead of {rare-disk}."
+    reason: "If Redis takes a snapshot every second instead of every minute, the most orders that a power cut can lose fall from {rare-loss} to {frequent-loss}. But each snapshot writes all the data again, so in about 70 s Redis writes {frequent-disk} to disk instead of {rare-disk}."
     words: "short snapshot interval, snapshot overhead"
   ko:
     claim: "스냅샷 주기가 짧으면 부하가 커지고, 길면 유실이 커진다."
-    reason: "스냅샷을 1분이 아니라 1초마다 저장하면 정전 때 유실될 수 있는 주문은 {rare-loss}건에서 {frequent-loss}건으로 줄어듭니다. 하지만 매번 데이터 전체를 다시 쓰기 때문에 디스크 쓰기량은 {rare-disk}에서 {frequent-disk}로 늘어납니다."
+    reason: "스냅샷을 1분이 아니라 1초마다 저장하면 정전 때 유실될 수 있는 주문은 {rare-loss}건에서 {frequent-loss}건으로 줄어듭니다. 하지만 매번 데이터 전체를 다시 쓰기 때문에 약 70초 동안의 디스크 쓰기량은 {rare-disk}에서 {frequent-disk}로 늘어납니다."
     words: "짧은 스냅샷 주기, 스냅샷 부하"
 
 - id: replica
   verdict: partly
   run: "#explore=replication,question=failover&step=tradeoffs"
+  watch: "#explore=replication,question=failover,setup=replica,p@10.5s&compare=setup"
   figures: {alone: "replica:host", sentinel: "sentinel:host", lost: "replica:lost"}
   expect: ["lost == 0", "alone == down", "sentinel < 20s"]
   en:
@@ -65,6 +67,7 @@
 - id: polling
   verdict: partly
   run: "#explore=taxi,question=cost&step=tradeoffs"
+  watch: "#explore=taxi,question=cost,delivery=poll&compare=delivery"
   figures:
     ws-delay: "ws:delay"
     poll-delay: "poll:delay"
@@ -93,31 +96,34 @@
     many-ram: "chat.rss"
   expect: ["each > 300KB", "few == 2000", "few-ram > 1GiB", "many < 10000", "many-ram > 3.2GiB"]
   en:
-    claim: "A Spring WebSocket takes about 50 KB, so 2,000 users need only 2% of a 4 GB server, and 60,000 would fit."
-    reason: "With Spring's defaults, a connection takes {each} after a long chat, mostly for buffers that compress its messages. With {few} users, the whole server uses {few-ram}, far more than 2%, and it is nearly full ({many-ram}) with {many} users, long before 60,000."
+    claim: "A 4 GB Spring server has enough memory for 60,000 WebSockets."
+    reason: "With Spring's defaults, a connection takes {each} after a long chat, mostly for buffers that compress its messages. The server's memory is nearly full ({many-ram}) with only {many} users."
     words: "30~60KB, 30-60 KB per connection, 50KB, memory per connection, 60,000 connections, 2% of the RAM"
   ko:
-    claim: "Spring 웹소켓은 커넥션당 약 50 KB를 쓰므로, 4 GB 서버에서 2,000명은 메모리의 2%만 쓰고 6만 명까지 받을 수 있다."
-    reason: "Spring 기본 설정에서 오래 채팅한 커넥션 하나는 {each}를 차지하며, 대부분은 메시지를 압축하는 데 쓰는 버퍼입니다. {few}명일 때 서버 전체가 2%를 훨씬 넘는 {few-ram}를 쓰고, 6만 명에 한참 못 미치는 {many}명에서 메모리가 거의 찹니다({many-ram})."
+    claim: "메모리가 4 GB인 Spring 서버는 웹소켓 6만 개를 받을 수 있다."
+    reason: "Spring 기본 설정에서 오래 채팅한 커넥션 하나는 {each}를 차지하며, 대부분은 메시지를 압축하는 데 쓰는 버퍼입니다. 그래서 {many}명만 접속해도 서버의 메모리가 거의 찹니다({many-ram})."
     words: "30~60KB, 50KB, 커넥션당 메모리, 6만 개, 60,000개, 이론상, 메모리 2%"
 
 - id: connections
   verdict: partly
   run: "#explore=websocket,question=chat,online=2000&step=tradeoffs"
+  watch: "#explore=websocket,question=chat,online=2000,write=50ms,setup=defaults&compare=setup"
+  rows: "defaults"
   figures: {limit: "defaults:limit", slow: "write=50ms defaults:limit"}
   expect: ["limit > 2500", "slow < 1000"]
   en:
-    claim: "A Spring server with 2 cores and 4 GB can safely hold 1,000 to 2,000 WebSockets."
-    reason: "If each user sends a message every 10 s and saving it takes 10 ms, the default server keeps up with {limit} users, so the rule of thumb of 1,000 to 2,000 is safe. But the limit depends on the work per message, and it falls to {slow} users if saving takes 50 ms."
+    claim: "For any chat service, 1,000 to 2,000 WebSockets are safe on a Spring server with 2 cores and 4 GB."
+    reason: "It holds for light work: if each user sends a message every 10 s and saving it takes 10 ms, the default server keeps up with {limit} users. But if saving takes 50 ms, the same server keeps up with only {slow}."
     words: "1,000~2,000 connections, 1000-2000, rule of thumb"
   ko:
-    claim: "코어 2개, 메모리 4 GB인 Spring 서버에는 웹소켓 커넥션 1,000~2,000개가 적당하다."
-    reason: "사용자마다 10초에 한 번 메시지를 보내고 저장에 10 ms가 걸린다면 기본 설정의 서버는 {limit}명까지 감당하므로, 1,000~2,000개라는 경험칙은 안전합니다. 하지만 한계는 메시지 하나를 처리하는 시간에 달려 있어서, 저장에 50 ms가 걸리면 {slow}명으로 떨어집니다."
+    claim: "어떤 채팅 서비스든 코어 2개, 메모리 4 GB인 Spring 서버에 웹소켓 1,000~2,000개는 안전하다."
+    reason: "처리가 가벼울 때는 맞는 말이어서, 사용자마다 10초에 한 번 메시지를 보내고 저장에 10 ms가 걸리면 기본 설정의 서버는 {limit}명까지 감당합니다. 하지만 저장에 50 ms가 걸리면 같은 서버가 {slow}명밖에 감당하지 못합니다."
     words: "1,000~2,000개, 1000~2000, 경험칙"
 
 - id: gc
   verdict: "false"
   run: "#explore=websocket,question=gc&step=tradeoffs"
+  watch: "#explore=garbage-collection,heap=default"
   figures: {live: "default:share", usual: "default:paused", small: "270m:paused"}
   expect: ["live < 35%", "usual < 1%", "small > 8%"]
   en:
@@ -132,6 +138,8 @@
 - id: blocking
   verdict: partly
   run: "#explore=websocket,question=stack&step=tradeoffs"
+  watch: "#explore=websocket,question=stack,users=growing,activity=queries,memory=default-heap,stack=tomcat&compare=stack"
+  rows: "tomcat,webflux"
   figures:
     tomcat-api: "defaults:busy"
     webflux-api: "webflux:busy"
@@ -150,16 +158,17 @@
 - id: handshake
   verdict: partly
   run: "#explore=keep-alive,protocol=http,keepalive=off&compare=keepalive"
+  watch: "#explore=keep-alive,protocol=http,keepalive=off,close=app&compare=close"
   figures: {fresh: "visitor.latency_sum", shared: "keepalive=on visitor.latency_sum"}
   # Five requests and five handshakes take ten round trips, which leaves no time for closing.
   expect: ["fresh ~= 1s", "shared ~= 600ms"]
   en:
     claim: "Both opening and closing a TCP connection slow down a request."
-    reason: "Opening a connection costs one round trip to the server, so five requests take {fresh} on new connections, but only {shared} if they share one. Closing adds no delay, because it happens after the client has received its response."
+    reason: "Opening a connection costs one round trip to the server, so five plain HTTP requests take {fresh} on new connections, but only {shared} if they share one. Closing adds no delay, because it happens after the client has received its response."
     words: "3-way handshake, 4-way handshake, closing overhead"
   ko:
     claim: "TCP는 연결할 때(3-way handshake)와 끊을 때(4-way handshake) 모두 요청을 지연시킨다."
-    reason: "연결을 맺으려면 서버까지 한 번 왕복해야 하므로, 요청 5개는 매번 새로 연결하면 {fresh}가 걸리고 커넥션 하나를 재사용하면 {shared}가 걸립니다. 연결 종료는 클라이언트가 응답을 받은 뒤에 일어나므로 요청을 늦추지 않습니다."
+    reason: "연결을 맺으려면 서버까지 한 번 왕복해야 하므로, 암호화하지 않은 HTTP 요청 5개는 매번 새로 연결하면 {fresh}가 걸리고 커넥션 하나를 재사용하면 {shared}가 걸립니다. 연결 종료는 클라이언트가 응답을 받은 뒤에 일어나므로 요청을 늦추지 않습니다."
     words: "3-way 핸드셰이크, 4-way 핸드셰이크, 연결 종료 오버헤드"
 
 - id: stateless
@@ -172,11 +181,11 @@
   expect: ["connections == 1", "shared < fresh"]
   en:
     claim: "HTTP is stateless, so every request needs a new connection."
-    reason: "Stateless means that each request carries everything that the server needs, and it says nothing about the connection. A default client sends five HTTPS requests over one connection, and finishes in {shared} instead of {fresh}."
+    reason: "Stateless means that each request carries everything that the server needs, and it says nothing about the connection. Five requests take {shared} over one connection, but {fresh} over new ones, because HTTPS adds a second round trip to each opening."
     words: "is HTTP stateless, connectionless"
   ko:
     claim: "HTTP는 무상태(stateless)라서 요청마다 연결을 새로 맺어야 한다."
-    reason: "무상태란 서버에 필요한 정보를 요청마다 모두 담아 보낸다는 뜻이며, 커넥션과는 관계가 없습니다. 기본 설정의 클라이언트는 HTTPS 요청 5개를 커넥션 하나로 보내서 {fresh}가 아니라 {shared} 만에 끝냅니다."
+    reason: "무상태란 서버에 필요한 정보를 요청마다 모두 담아 보낸다는 뜻이며, 커넥션과는 관계가 없습니다. HTTPS는 연결할 때 왕복이 한 번 더 필요해서 요청 5개를 매번 새로 연결하면 {fresh}가 걸리지만, 커넥션 하나로 보내면 {shared}면 됩니다."
     words: "무상태, 스테이트리스, 비연결성"
 
 - id: header
@@ -207,16 +216,17 @@
   expect: ["http2-connections == 1", "http3-connections == 1", "http3 ~= 600ms", "http2 ~= 700ms"]
   en:
     claim: "HTTP/2 and HTTP/3 keep their connections open without a Keep-Alive header."
-    reason: "Both versions send all five requests over one connection by default. HTTP/3 replaces TCP with QUIC, a protocol over UDP that connects one round trip sooner, so the requests take {http3} instead of {http2}."
+    reason: "Both versions keep a connection open by default, so they need no header for it. In this run, each sends all five requests over one connection."
     words: "keep-alive in HTTP/2, keep-alive in HTTP/3"
   ko:
     claim: "HTTP/2와 HTTP/3는 Keep-Alive 헤더 없이도 연결을 유지한다."
-    reason: "두 버전 모두 기본적으로 요청 5개를 커넥션 하나로 보냅니다. HTTP/3는 TCP 대신 UDP 위에서 동작하는 QUIC을 써서 연결에 필요한 왕복이 한 번 적으므로, {http2}가 아니라 {http3}가 걸립니다."
+    reason: "두 버전 모두 기본적으로 커넥션을 유지하므로 헤더가 필요 없습니다. 이 실험에서도 각각 요청 5개를 커넥션 하나로 보냅니다."
     words: "HTTP/2의 Keep-Alive, HTTP/3의 Keep-Alive"
 
 - id: spof
   verdict: "true"
   run: "#explore=spof&step=tradeoffs"
+  watch: "#explore=spof,servers=two,1@10.5s&compare=balancers"
   figures:
     balancer: "servers:balancer"
     redis: "servers:redis"

@@ -8,11 +8,10 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
-void belief_make_request(struct belief_request *to, const struct common_belief *belief,
-                         const char *further_words)
+void belief_make_request(struct belief_request *to, const char *address, const char *further_words)
 {
     char words[LINE_BYTES];
-    address_read(belief->run, &to->address);
+    address_read(address, &to->address);
     text_printf(&TEXT(words), "%s %s", to->address.explore, further_words);
 
     int count = 0;
@@ -22,11 +21,10 @@ void belief_make_request(struct belief_request *to, const struct common_belief *
          count++)
         to->arguments[count] = to->words[count];
 
-    to->opens_answer = strcmp(to->address.step, TRADEOFFS_STEP) == 0;
     to->request = (struct explore_request){.name = to->words[0],
                                            .arguments = to->arguments + 1,
                                            .argument_count = ui_max(0, count - 1)};
-    if (to->opens_answer)
+    if (strcmp(to->address.step, TRADEOFFS_STEP) == 0)
         to->request.question = "";
     if (to->address.compare[0])
         to->request.compared_setting = to->address.compare;
@@ -62,19 +60,20 @@ static bool belief_runner_find_source(struct belief_runner *runner, const char *
     return runner->measure != NULL;
 }
 
-static void belief_report_missing(struct belief_results *results,
-                                  const struct common_belief *belief, enum language language)
+/* A cost has no value if the learner's own price table is invalid or lacks a large enough host. */
+static void belief_report_missing(struct belief_results *results, enum language language)
 {
-    text_printf(&TEXT(results->error),
-                tr(language, "The run gives no value for `%s`.", "실행 결과에 `%s` 값이 없습니다."),
-                belief->figures[results->count].source);
+    text_add(&TEXT_CLEARED(results->error),
+             tr(language,
+                "A figure could not be computed. If you use your own price table, check it.",
+                "수치를 계산하지 못했습니다. 직접 만든 요금표를 쓰고 있다면 확인해 보세요."));
 }
 
 static void belief_runner_start(struct belief_runner *runner, const struct common_belief *belief,
                                 struct belief_results *results, enum language language)
 {
     struct belief_request run;
-    belief_make_request(&run, belief, belief->figures[results->count].source);
+    belief_make_request(&run, belief->run, belief->figures[results->count].source);
     const char *source = run.words[run.request.argument_count];
     run.request.argument_count = ui_max(0, run.request.argument_count - 1);
     /* A figure's own arguments may hide the setting that the run compares. */
@@ -98,7 +97,7 @@ static void belief_runner_start(struct belief_runner *runner, const struct commo
     if (belief_runner_find_source(runner, source))
         explore_rows_request(&runner->explore->rows, experiment, &runner->plan, 1);
     else
-        belief_report_missing(results, belief, language);
+        belief_report_missing(results, language);
 }
 
 /* Returns false if the finished run has no such value. */
@@ -152,7 +151,7 @@ void belief_runner_advance(struct belief_runner *runner, const struct common_bel
     if (belief_runner_read(runner, &results->items[results->count]))
         results->count++;
     else
-        belief_report_missing(results, belief, language);
+        belief_report_missing(results, language);
     belief_runner_stop(runner);
 }
 

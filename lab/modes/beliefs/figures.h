@@ -27,17 +27,15 @@ struct belief_runner {
     struct tradeoffs_cell cell;
 };
 
-/* The experiment, the arguments and the setting of a belief's `run`. It must not be moved. */
+/* The experiment, the arguments and the setting of a belief's address. It must not be moved. */
 struct belief_request {
     struct explore_request request;
-    bool opens_answer;
     struct address address;
     char words[EXPERIMENT_CONTROLS][ADDRESS_NAME_BYTES];
     const char *arguments[EXPERIMENT_CONTROLS];
 };
 /* `further_words` become the last arguments. */
-void belief_make_request(struct belief_request *to, const struct common_belief *belief,
-                         const char *further_words);
+void belief_make_request(struct belief_request *to, const char *address, const char *further_words);
 
 bool belief_results_are_pending(const struct belief_results *results,
                                 const struct common_belief *belief);

@@ -9,7 +9,7 @@
 #include "lab/course/path/path_position.h"
 #include "lab/modes/beliefs/state.h"
 #include "lab/modes/explore/row_archive.h"
-#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/explore/screen.h"
 
 /* --- The state -------------------------------------------------------------------------------- */
 
@@ -284,21 +284,21 @@ static void beliefs_return_from_run(struct model *model, uint64_t number)
         beliefs_open(model, number);
 }
 
-/* A phone shows one column at a time, so the one with the belief's first figure is selected. */
-static void beliefs_open_answer(struct model *model, const struct common_belief *belief)
+static void beliefs_hide_other_rows(struct explore *explore, const char *rows)
 {
-    struct explore *explore = explore_get_state(model);
-    tradeoffs_open_question(model, questions_find_selected(explore->experiment));
-
-    const struct tradeoffs *table = explore->experiment->tradeoffs;
-    struct tradeoffs_cell cell;
-    enum tradeoffs_fact fact;
-    if (!table || !belief->figure_count ||
-        !tradeoffs_parse_cell(table, belief->figures[0].source, &cell, &fact) ||
-        cell.column >= table->column_count)
+    const int tab = explore->position.tab;
+    if (!rows || tab == EXPERIMENT_NONE)
         return;
-    explore->tradeoffs.cursor.column = cell.column;
-    explore->tradeoffs.is_column_chosen = true;
+
+    char name[ADDRESS_NAME_BYTES];
+    uint32_t shown = 0;
+    while (text_list_next(&rows, name, sizeof name)) {
+        const int value = experiment_find_value(&explore->experiment->controls[tab], name);
+        if (value != EXPERIMENT_NONE)
+            shown |= bitset_of(value);
+    }
+    explore->hidden.values[tab] = (uint8_t)~shown;
+    explore_request_rows(explore);
 }
 
 void beliefs_open_run(struct model *model)
@@ -308,7 +308,7 @@ void beliefs_open_run(struct model *model)
     const uint64_t number = (uint64_t)beliefs_get_round(model)->index + 1;
     const struct common_belief *belief = beliefs_get_shown(model);
     struct belief_request run;
-    belief_make_request(&run, belief, "");
+    belief_make_request(&run, belief->watch, "");
     if (!explore_open_from_request(model, &run.request))
         return;
     origin_push(model, (struct screen_origin){beliefs_return_from_run, number, &origin_label});
@@ -319,12 +319,10 @@ void beliefs_open_run(struct model *model)
     *host = (struct explore_host){.next_label = &next_label,
                                   .go_next = keys_leave,
                                   .open_sandbox = explore->host->open_sandbox,
-                                  .is_after_questions = run.opens_answer,
                                   .is_side_trip = true};
     explore->host = host;
     explore->leads_to_path = false;
-    if (run.opens_answer)
-        beliefs_open_answer(model, belief);
+    beliefs_hide_other_rows(explore, belief->rows);
 }
 
 static void beliefs_stop_computing(struct model *model)

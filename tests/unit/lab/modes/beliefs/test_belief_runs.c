@@ -7,6 +7,7 @@
 #include "lab/app/view/button_row.h"
 #include "lab/base/words/markdown.h"
 #include "lab/modes/beliefs/state.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/session/language/language.h"
 
 #define PAGE_MARKER "<!-- test_belief_runs generates the rest of this page. -->\n"
@@ -139,6 +140,12 @@ static void each_belief_fits_and_opens_its_run(void **state)
 
         type(lab, "w");
         assert_true(explore_is_shown(&lab->model));
+        assert_false(tradeoffs_is_shown(&lab->model));
+        assert_false(tradeoffs_is_offered(explore_get_state(&lab->model)));
+        if (strcmp(list->items[i].id, "blocking") == 0) {
+            assert_shows(lab, "WebFlux");
+            assert_hides(lab, "WebFlux, blocking");
+        }
         press(lab, KEY_CODE_ESCAPE);
         assert_ptr_equal(lab->model.screen, &beliefs_screen);
         assert_ptr_equal(beliefs_get_shown(&lab->model), &list->items[i]);
@@ -157,7 +164,7 @@ static void append_page(struct text *to, const struct beliefs_state *beliefs,
         markdown_escape(to, belief->claim.in[language], MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
         text_printf(to, "\n\n**%s.** ", belief_get_verdict_label(belief->verdict, language));
         markdown_escape(to, reason, MARKDOWN_LINE_END | MARKDOWN_BACKTICKS);
-        text_printf(to, "\n\n`outage '%s'`\n", belief->run);
+        text_printf(to, "\n\n`outage '%s'`\n", belief->watch);
     }
 }
 

@@ -135,7 +135,7 @@ static void a_link_opens_a_belief_in_plain_mode(void **state)
     place_outage(*state, "--plain --lang en '" STATELESS "' <<END\n3\nw\n\nlist\nq\nEND\n", output,
                  sizeof output);
     assert_contains(output, "You guessed right: False");
-    assert_contains(output, "finishes in 701 ms");
+    assert_contains(output, "take 701 ms over one connection");
     assert_contains(output, "Handshakes");
     assert_contains(output, "12/14  HTTP/1.1 reuses");
     assert_contains(output, "needs a new connection. (False)");
@@ -167,7 +167,7 @@ static void a_meeting_keeps_its_own_guesses_and_records_the_verdicts(void **stat
 
     lab = start_with_progress(*state, LANGUAGE_EN);
     type(lab, "gr");
-    assert_shows(lab, "True: Redis can lose its data");
+    assert_shows(lab, "True: Redis can lose data");
     assert_shows(lab, "False: Redis takes a snapshot");
     assert_hides(lab, "Frequent snapshots");
     assert_fits_everywhere(lab);
