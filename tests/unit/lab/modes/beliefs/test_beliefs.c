@@ -173,13 +173,13 @@ static void a_meeting_keeps_its_own_guesses_and_records_the_verdicts(void **stat
     assert_fits_everywhere(lab);
 
     type(lab, "y");
-    assert_contains(host.copied, "together. (Our guess: False)\n");
+    assert_contains(host.copied, "(AOF). (Our guess: False)\n");
     type(lab, "Y");
-    assert_contains(host.copied, "together. (Our guess: False)\n");
+    assert_contains(host.copied, "(AOF). (Our guess: False)\n");
 
     char markdown[ANSWER_BYTES];
     assert_int_equal(place_outage(*state, "retro", markdown, sizeof markdown), 0);
-    assert_contains(markdown, "together. (Our guess: False)\n- False: Redis takes");
+    assert_contains(markdown, "(AOF). (Our guess: False)\n- False: Redis takes");
     kill_lab(lab);
 }
 
