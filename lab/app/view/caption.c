@@ -162,7 +162,7 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
     if (status->response == STATUS_RESPONDING && unit == CAPTION_MESSAGES)
         return TR("Messages are being delivered.", "메시지가 전달되고 있습니다.");
     if (status->response == STATUS_IDLE && unit == CAPTION_MESSAGES)
-        return TR("The users are connected.", "사용자는 접속해 있습니다.");
+        return TR("The users are connected.", "사용자들이 접속만 유지하고 있습니다.");
     if (status->response == STATUS_RESPONDING)
         return TR("Requests are succeeding.", "요청이 정상적으로 처리되고 있습니다.");
     if (snapshot->now_ns == 0)

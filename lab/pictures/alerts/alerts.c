@@ -163,12 +163,17 @@ static struct ui_node monitor_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-/* The foremost alert also shows how much of its `for` has passed. */
+/* The foremost alert also shows how much of its `for` has passed. After a name such as
+ * `server-down`, Prometheus's "inactive" would read as the state of the server. */
 static const char *describe_rule_state(struct frame_context *frame, const struct look *snapshot,
                                        const struct alert_rule_snapshot *rule)
 {
     const struct alert_snapshot *alert = &snapshot->waits.alert;
     const char *state = format_alert_state(false, rule->state);
+    if (frame->exploring && rule->state == ALERT_INACTIVE)
+        return chain_tr(frame, UI_STRONG("not firing"), UI_STRONG("울리지 않음"));
+    if (frame->exploring && rule->state == ALERT_FIRING)
+        return chain_tr(frame, UI_BAD_BOLD("firing"), UI_BAD_BOLD("울림(firing)"));
     if (rule->state != ALERT_PENDING || strcmp(rule->name, alert->name) != 0)
         return state;
 

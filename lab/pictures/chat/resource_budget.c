@@ -24,6 +24,7 @@ struct budget {
     int64_t connected, not_connected;
     bool down, out_of_memory, oom_killed, has_traffic, is_stomp;
     bool has_message_path; /* The queue and the threads are drawn above the memory. */
+    bool is_brief;         /* The caption has the figures, so the bars only name their parts. */
 };
 
 static bool read_memory_budget(const struct frame_context *frame, unsigned side,
@@ -48,6 +49,7 @@ static bool read_memory_budget(const struct frame_context *frame, unsigned side,
     budget->has_traffic =
         !budget->users->stays || look_setting(snapshot, budget->users, "send") > 0;
     budget->has_message_path = frame->exploring && budget->is_stomp && budget->has_traffic;
+    budget->is_brief = frame->exploring && budget->is_stomp && !budget->has_traffic;
     budget->connected = look_number(snapshot, budget->users, "connections");
     /* The client also counts an attempt that a dead server is about to refuse. */
     if (!budget->server->up && budget->users->to == budget->server->id)
@@ -140,6 +142,8 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
     const int room = ui_max(filled, area.columns - filled) - 2;
     if (area.rows < 2) /* There is no bracket to name the bar. */
         each = UI_FIT(room, PRINT("heap: %s", "힙: %s", each), SAY("heap", "힙"));
+    else if (budget->is_brief)
+        each = UI_FIT(room, SAY("connections", "커넥션"));
     else if (ui_width(each) > room)
         each = UI_FIT(room, PRINT("%s used", "%s 사용", format_memory_size(frame, used)));
     int drawn = draw_used_memory(canvas, area, filled, style, each);
@@ -149,6 +153,8 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
     const char *label = "";
     if (budget->oom_killed)
         label = UI_FIT(free_columns - 1, SAY("garbage", "가비지"));
+    else if (budget->server->up && budget->is_brief)
+        label = UI_FIT(free_columns - gap, SAY("free", "여유"));
     else if (budget->server->up)
         label = UI_FIT(free_columns - gap,
                        PRINT("%s free", "여유 %s", format_memory_size(frame, size - used)),
@@ -156,7 +162,9 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
     shape_fill_bar(canvas, area.row, area.column + drawn, free_columns,
                    &(struct bar_style){STYLE_SURFACE, STYLE_MUTED, STYLE_LINE, "·"}, label);
     const char *max = format_memory_size(frame, limit);
-    if (size < limit)
+    if (budget->is_brief)
+        label = SAY(" heap ", " 힙 ");
+    else if (size < limit)
         label = PRINT(" RAM left for the heap: %s ", " 힙이 쓸 수 있는 RAM: %s ",
                       format_memory_size(frame, size));
     else
@@ -194,7 +202,9 @@ static void draw_native_bar(struct frame_context *frame, const struct budget *bu
     const int room = ui_max(filled, bar.columns - filled) - 2;
     const char *bracket = SAY(" off-heap ", " 힙 외 ");
     const char *label = UI_FIT(room, both, name, SAY("zlib", "압축"));
-    if (ui_width(both) > room && area.rows > 1) {
+    if (budget->is_brief) {
+        label = UI_FIT(room, name, SAY("zlib", "압축"));
+    } else if (ui_width(both) > room && area.rows > 1) {
         label = UI_FIT(room, each, format_memory_size(frame, native));
         bracket =
             UI_FIT(area.columns - 2, SAY(" off-heap: compression ", " 힙 외: 압축 버퍼 "), bracket);
@@ -264,6 +274,8 @@ static int collect_limit_meters(struct frame_context *frame, const struct budget
         double near_share = kinds[i] == WALL_CONNECTIONS && !budget->has_traffic ? 0.5 : 0.8;
         bool is_near = (double)use.used >= near_share * (double)use.limit;
         if (use.limit == UINT64_MAX || (!is_near && !(serves_messages && budget->has_traffic)))
+            continue;
+        if (budget->is_brief && use.used < use.limit)
             continue;
         if (kinds[i] == WALL_THREADS && budget->has_message_path &&
             has_handler_thread_limit(budget->snapshot))
@@ -339,7 +351,8 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
     const char *ram = format_memory_size(frame, budget->limits[WALL_RAM].limit);
     struct ui_box box = endpoint_box(frame, side, budget->server, "server",
                                      PRINT("server memory: %s", "서버 메모리: %s", ram));
-    box.tag = format_server_stack_and_cores(frame, budget);
+    if (!budget->is_brief)
+        box.tag = format_server_stack_and_cores(frame, budget);
     /* The bars would give away the answer to a question about the server's limits. */
     if (frame->unanswered) {
         box.lines[0] = PRINT("%s (shown after the guess)", "%s (예측한 뒤에 표시)", "?");

@@ -44,6 +44,13 @@ static void stomp_path_read_stages(struct frame_context *frame, const struct loo
         .used = queued,
         .style = STYLE_FLOW};
 
+    /* Tomcat needs a thread only for a moment, and "0 busy" would look as if nothing arrived. */
+    struct ui_meter *tomcat = &stages[STOMP_PATH_TOMCAT];
+    if (10 * tomcat->used < tomcat->total)
+        *tomcat = (struct ui_meter){.label = tomcat->label,
+                                    .value = PRINT("%s, mostly idle", "%s개, 여유 있음",
+                                                   frame_context_count(frame, tomcat->total))};
+
     if (queued > STOMP_PATH_BACKLOG) {
         stages[STOMP_PATH_QUEUE].style = STYLE_WARN;
         stages[STOMP_PATH_HANDLERS].style = STYLE_BAD;

@@ -92,7 +92,7 @@ static void several_alerts_are_listed_with_the_firing_one_first(void **unused)
     run_until(20000);
     draw_picture_at_all_sizes();
     assert_non_null(strstr(shown.text, "always firing"));
-    assert_non_null(strstr(strstr(shown.text, "always firing"), "down inactive"));
+    assert_non_null(strstr(strstr(shown.text, "always firing"), "down not firing"));
 }
 
 static void a_pending_alert_counts_towards_its_page(void **unused)
@@ -117,12 +117,12 @@ static void a_page_is_a_past_event_once_its_rule_is_inactive(void **unused)
              "alert never \"shop.requests < 0\"\nat 10.5s restart shop after 45s");
     run_until(80000);
     draw_picture_at_all_sizes();
-    assert_text_count(2, "inactive");
+    assert_text_count(2, "not firing");
     expect_number("paged at %s s",
                   (read_metric("down.first_page") + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS);
     assert_text_count(0, "RESOLVED");
     assert_text_count(0, "FIRING");
-    assert_text_count(0, "firing");
+    assert_text_count(2, "firing");
 }
 
 /* Counts the round trips of a loop. The dots of the wires and the legend have other colors. */

@@ -61,7 +61,7 @@ static void a_stomp_server_shows_its_handlers_and_their_queue(void **unused)
     /* The lowest picture keeps both pools and the queue, on a phone too. */
     for (int columns = 38; columns <= 78; columns += 40) {
         draw_picture(columns, 4);
-        expect_text("of 200 busy");
+        expect_text("200, mostly idle");
         expect_number("%s waiting", read_metric("chat.inbound_queued"));
         expect_text("4 of 4 busy");
         assert_text_count(0, "connected");
