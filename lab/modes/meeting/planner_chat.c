@@ -43,7 +43,10 @@ static void read_question_asker(const struct model *model, struct chat *chat,
     if (!line->name[0] || is_in_roster(chat, line->name) ||
         !(line->is_question || chat->is_document))
         return;
-    if (starts_with_phrase(line) || mentions_known_topic(model, line->name))
+
+    /* A single letter is a person, although the B of "B-tree" is a known word. */
+    bool is_letter = !line->name[1];
+    if (starts_with_phrase(line) || (!is_letter && mentions_known_topic(model, line->name)))
         chat_line_move_name_into_text(line);
     else
         chat_add_to_roster(chat, line->name);

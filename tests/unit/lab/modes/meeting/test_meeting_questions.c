@@ -409,6 +409,20 @@ static void a_document_gives_questions_askers_and_participants(void **state)
     close_lab(lab);
 }
 
+static void members_who_are_named_by_letters_all_take_part(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    type(lab, "g");
+    paste_and_accept(lab, "## A\n- What is a SPOF?\n## B\n- How do we find a SPOF?\n"
+                          "## C\n- Is one server a SPOF?\n## D\n- Why is a SPOF bad?\n");
+
+    assert_int_equal(plan->people, 4);
+    assert_string_equal(plan->names[1], "B");
+    close_lab(lab);
+}
+
 static void a_table_on_another_question_is_not_the_answer(void **state)
 {
     (void)state;
@@ -621,6 +635,7 @@ int main(void)
         cmocka_unit_test(questions_are_read_in_any_layout),
         cmocka_unit_test(a_question_without_a_lesson_is_discussed),
         cmocka_unit_test(a_document_gives_questions_askers_and_participants),
+        cmocka_unit_test(members_who_are_named_by_letters_all_take_part),
         cmocka_unit_test(a_table_on_another_question_is_not_the_answer),
         cmocka_unit_test(a_table_is_finished_after_a_restart),
         cmocka_unit_test(each_question_is_answered_and_resumed),
