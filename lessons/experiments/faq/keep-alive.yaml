@@ -10,7 +10,7 @@
     question: "Keep-Alive 헤더는 무엇이고, 꼭 보내야 하나요?"
     conclusion: "Keep-Alive 헤더는 서버가 재사용할 유휴 커넥션을 얼마나 유지하는지 알리는 헤더이며, HTTP/1.1은 기본으로 커넥션을 재사용하므로 클라이언트가 보낼 필요는 없습니다."
     fix: "HTTP 클라이언트 하나를 공유하고, `maxIdleTime`으로 유휴 타임아웃을 설정하세요."
-    words: "Keep-Alive 헤더란, HTTP keep-alive 헤더, Connection: keep-alive, 지속 연결, 킵얼라이브, 기본 동작, HTTP/1.0, 헤더 명시, 헤더 의미, 킵얼라이브란, HTTP 1.0과 1.1의 차이, Keep-Alive 헤더의 역할"
+    words: "Keep-Alive 헤더란, HTTP keep-alive, Connection: keep-alive, 지속 연결, 킵얼라이브, 기본 동작, HTTP/1.0, 헤더 명시, 헤더 의미, 킵얼라이브란, HTTP 1.0과 1.1의 차이, Keep-Alive 헤더의 역할"
 
 - id: reuse
   tour: story

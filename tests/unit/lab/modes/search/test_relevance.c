@@ -63,6 +63,7 @@ static void the_four_core_questions_are_preselected(void **state)
         {"keep-alive/header", "keep-alive 헤더는 정확히 무슨 일을 하나요?"},
         {"redundancy/spof", "Single Point Of Failure, 즉 SPOF가 뭔가요?"},
         {"keep-alive/header", "What is the Keep-Alive header?"},
+        {"keep-alive/header", "HTTP keep-alive 헤더가 정확히 뭐 하는 건가요?"},
         {"redundancy/spof", "SPOF란 무엇이고 어떻게 해결하나요?"},
         {"redundancy/spof", "What is a SPOF, and how do we fix it?"}};
     struct lab *lab = *state;
