@@ -116,7 +116,7 @@ def fill_threads_and_stop(app: SpringApp, answer: Answer, bean: str) -> None:
     expect_equal(len(find_threads("held")), threads, f"the handlers that run at once with the bean `{bean}`")
     prefix, last = expect_match(r"Check: .* to (\S+-)(\d+)", code).groups()
     expect_equal(find_threads("held"), {f"{prefix}{number + 1}" for number in range(int(last))}, "the threads in the log")
-    expect(message_rate(answer) * answer.fields["write"] / 1e9 <= threads * usable_share(answer), "the threads lack the warning's headroom")
+    expect(message_rate(answer) * answer.fields["write"] / 1e9 <= threads * usable_share(answer), "the threads lack the answer's headroom")
     expect_match("^stomp-out-", app.get("/thread?channel=Outbound"))
     if bean == "scheduler":
         expect_equal(listener.receive(), "\n", "a heartbeat")
@@ -130,9 +130,10 @@ def message_rate(answer: Answer) -> float:
 
 
 def usable_share(answer: Answer) -> float:
-    """Returns how much of a limit the warning lets a server use."""
-    shares = {"stay a third below": 2 / 3, "below half of its limit": 1 / 2}
-    return shares[expect_match("|".join(shares), answer.warning)[0]]
+    """Returns how much of a limit the answer lets a server use."""
+    figures = expect_match(r"Plan for about ([\d,]+) users, .*? the limit of ([\d,]+)", answer.json["answer"]).groups()
+    planned, limit = (int(figure.replace(",", "")) for figure in figures)
+    return planned / limit
 
 
 @pasted("websocket", "stomp-threads")
@@ -155,7 +156,7 @@ def the_stomp_threads_work_beside_any_bean(workspace: Workspace, lab: Lab) -> No
 
 
 def expect_load(app: SpringApp, answer: Answer) -> None:
-    """Every message must arrive, within the CPU time that the warning allows. The latency depends on the machine's other work."""
+    """Every message must arrive, within the CPU time that the answer allows. The latency depends on the machine's other work."""
     with Workspace(app.workspace) as visit:
         users = StompUsers(visit, app.port, answer.fields["room"])
         users.connect(answer.fields["online"])

@@ -100,7 +100,7 @@ def find_race_losers(app: SpringApp) -> list[str]:
 @pasted("keep-alive", "http-idle-limit")
 def the_idle_limit_ends_the_race_and_keeps_the_pool(workspace: Workspace, lab: Lab) -> None:
     answer = lab.answer("keep-alive", "reuse")
-    expect_match("15 s reuses less, but also suits a 20 s proxy", answer.warning)
+    expect_match("15 s reuses less .* but also suits a 20 s proxy", " ".join(answer.json["cautions"]))
     app = start_caller(workspace, "server.tomcat.keep-alive-timeout=20s")
     expect_burst(app, DEFAULT_POOL)
     expect_equal(find_race_losers(app), list(CLIENTS), "the clients that fail without the block")
