@@ -78,7 +78,7 @@
   expect: ["ws-delay < poll-delay", "ws-host > poll-host", "ws-total < poll-total"]
   en:
     claim: "A WebSocket is faster than polling, but it costs more."
-    reason: "A WebSocket delivers an update in {ws-delay} and needs a server with more memory, whereas polling (asking the server every 3 s) takes {poll-delay} on average. But polling sends more data, so if you pay for traffic, 5,000 users cost {poll-total} a month with polling, and only {ws-total} with a WebSocket."
+    reason: "It is faster: an update takes {ws-delay}, against {poll-delay} with polling (asking the server every 3 s). Its server costs more, but it sends less data, so if you pay for traffic, 5,000 users cost only {ws-total} a month, against {poll-total} with polling."
     words: "WebSocket is expensive, polling is cheaper"
   ko:
     claim: "웹소켓은 폴링보다 빠르지만 비용이 더 든다."
@@ -128,11 +128,11 @@
   expect: ["live < 35%", "usual < 1%", "small > 8%"]
   en:
     claim: "Garbage collection (GC) is what limits a 4 GB Spring server to about 2,000 WebSockets."
-    reason: "GC becomes expensive when the heap, the memory for Java objects, is nearly full, and 2,000 users take only {live} of the default 1 GiB. The belief holds only for a small heap: with 270 MiB, GC pauses the same server for {small} of the time."
+    reason: "GC becomes expensive when the heap, the memory for Java objects, is nearly full, and 2,000 users take only {live} of the default 1 GiB. The heap must shrink to 270 MiB before GC pauses the same server for {small} of the time."
     words: "GC overhead, garbage collection limits connections"
   ko:
     claim: "4 GB Spring 서버의 웹소켓이 2,000개 정도로 제한되는 것은 가비지 컬렉션(GC) 때문이다."
-    reason: "GC는 Java 객체를 담는 메모리인 힙이 거의 찼을 때 부담이 커지는데, 2,000명은 기본 힙 1 GiB의 {live}만 차지합니다. 힙이 작을 때만 맞는 말이어서, 힙이 270 MiB이면 같은 서버가 전체 시간의 {small}를 GC로 멈춥니다."
+    reason: "GC는 Java 객체를 담는 메모리인 힙이 거의 찼을 때 부담이 커지는데, 2,000명은 기본 힙 1 GiB의 {live}만 차지합니다. 힙을 270 MiB까지 줄여야 비로소 같은 서버가 전체 시간의 {small}를 GC로 멈춥니다."
     words: "GC 오버헤드, GC 때문에 커넥션 제한"
 
 - id: blocking
@@ -152,7 +152,7 @@
     words: "blocking I/O, non-blocking holds more, thread per connection"
   ko:
     claim: "블로킹 I/O가 커넥션 수를 제한하므로 논블로킹으로 바꾸면 더 많은 사용자를 받을 수 있다."
-    reason: "메시지마다 외부 API를 기다린다면 Tomcat은 활성 사용자 {tomcat-api}명에서 스레드가 바닥나지만, 스레드 없이 기다리는 논블로킹 WebFlux가 처리하는 사용자 수는 {webflux-api}입니다. 하지만 DB를 기다린다면 둘 다 DB 커넥션이 10개뿐이어서, WebFlux도 Tomcat처럼 {webflux-db}명이 한계입니다."
+    reason: "메시지마다 외부 API를 기다린다면 Tomcat은 활성 사용자 {tomcat-api}명에서 스레드가 바닥나지만, 논블로킹인 WebFlux는 기다리는 동안 스레드를 쓰지 않아 한계가 {webflux-api}입니다. 하지만 DB를 기다린다면 둘 다 DB 커넥션이 10개뿐이어서, WebFlux도 Tomcat처럼 {webflux-db}명이 한계입니다."
     words: "블로킹 I/O, 논블로킹이면 더 많이, 커넥션당 스레드"
 
 - id: handshake

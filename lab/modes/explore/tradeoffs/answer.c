@@ -272,7 +272,7 @@ const char *tradeoffs_get_warning_label(enum language language)
 const char *tradeoffs_get_option_heading(const struct tradeoffs_report *report)
 {
     if (tradeoffs_has_cumulative_rows(report))
-        return tr(report->language, "Each row adds to the last", "위 행의 설정에 추가");
+        return tr(report->language, "Each row adds to the last", "구성(위에서부터 누적)");
     return tr(report->language, "Option", "선택지");
 }
 
