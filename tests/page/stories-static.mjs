@@ -98,7 +98,9 @@ export default {
       const read = name => readFileSync(join(folder, 'lessons', language, name));
       for (const {name, address} of STORIES) {
         const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
-        assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table/g).length, where);
+        // A chart of limits explains how to raise each one, so it counts as two tables.
+        assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table|class="tradeoffs limits"/g).length, where);
+        assert.ok(gzipSync(html).length <= MAX_PAGE_BYTES, where);
         assert.doesNotMatch(withoutStyle(html), /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
         assert.ok(html.includes(`href="../../${address.replaceAll('&', '&amp;')}&amp;lang=${language}"`), where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
