@@ -39,5 +39,5 @@ export async function readFirstTourLosses(program) {
   firstAnswer ??= output(program, ['explore', 'persistence', '--tradeoffs', '--json']);
   const {options} = JSON.parse(await firstAnswer);
   const getLoss = option => options.find(({name}) => name === option).cells.find(({column}) => column === 'lost').text;
-  return ['all the data is lost', `those ${getLoss('rdb')} orders`, `Only ${getLoss('aof')} orders`];
+  return ['all the data is lost', `those ${getLoss('rdb')} orders`, `only ${getLoss('aof')} orders`];
 }

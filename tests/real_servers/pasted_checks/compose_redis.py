@@ -60,7 +60,7 @@ def check_under_load(compose: Compose, steps: list[Step], keys: int) -> None:
 
 @followed("compose", "compose-check", "compose-backup", "compose-aof")
 def the_aof_keeps_every_order_through_a_kill(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
-    megabytes = int(expect_match(r"(\d+) MB", lab.answer("persistence", "loss").json["conditions"])[1])
+    megabytes = int(expect_match(r"Redis holds (\d+) MB", " ".join(lab.answer("persistence", "loss").json["caveats"]))[1])
     check_under_load(start(workspace, build, "--enable-debug-command local"), aof_steps(lab), megabytes * 1000)
 
 
