@@ -130,6 +130,9 @@ export default {
       const context = await profile(device);
       await context.route('https://redis.io/**', route => route.fulfill({body: 'the documentation'}));
       const tab = await open('#explore=persistence,question=loss&step=settings', context);
+      await tab.shows('In short');
+      for (let row = 0; device.hasTouch && row < 8; row++)
+        await tab.page.keyboard.press('ArrowDown');
       await tab.shows('https://redis.io');
       const links = tab.page.getByRole('link', {name: docs, exact: true});
       await until(async () => (await links.count()) === (device.hasTouch ? 2 : 1), () => 'each row of the URL must be a link');

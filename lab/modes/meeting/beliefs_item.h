@@ -9,7 +9,7 @@ bool beliefs_item_is_offered(const struct model *model);
 void beliefs_item_toggle(struct model *model); /* Adds them to the plan, or removes them. */
 /* Returns the planned minutes of the discussions from `first` on. */
 uint32_t discussions_count_minutes(const struct discussions *discussions, uint32_t first);
-/* Appends a list item for each belief that the group has guessed, in the current or last meeting. */
+/* Appends a list item for each belief that the group guessed in its current or last meeting. */
 void beliefs_item_append_verdicts(struct text *to, const struct model *model);
 
 #endif

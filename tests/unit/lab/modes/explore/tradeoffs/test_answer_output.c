@@ -159,9 +159,8 @@ static void json_has_every_part_of_the_table(void **state)
         "changes: x@2s,compare: disk},{column: acked,");
     assert_text_has(tiny.text, "value: 5,best: false,good: false,tight: true,failure: false,");
     assert_text_has(tiny.text, "value: 0,best: true,good: true,tight: false,failure: false,");
-    assert_text_has(
-        tiny.text,
-        "note: ,changes: disk=aof x@3s,compare: disk}]}],cautions: [],caveats: [One host.,No replica.]}");
+    assert_text_has(tiny.text, "note: ,changes: disk=aof x@3s,compare: disk}]}],cautions: "
+                               "[],caveats: [One host.,No replica.]}");
 }
 
 static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
@@ -187,8 +186,8 @@ static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
                     "columns: [{name: lost,listed: true,label: Lost,metric: orders.lost},"
                     "{name: gone,listed: false,label: Gone,metric: orders.lost},"
                     "{name: new,listed: true,label: New,metric: orders.lost},{name: newer,");
-    assert_text_has(tiny.text,
-                    "{name: old,listed: false,label: Old,suits: Nobody,highlights: [],settings: appendonly yes");
+    assert_text_has(tiny.text, "{name: old,listed: false,label: Old,suits: Nobody,highlights: "
+                               "[],settings: appendonly yes");
     assert_text_has(tiny.text, "cells: [{column: lost,");
     assert_text_has(tiny.text, "print orders.lost");
 }
