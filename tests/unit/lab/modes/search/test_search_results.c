@@ -23,7 +23,7 @@ static const struct {
     {"Sentinel or Cluster?", FOUND_ANSWER, "Sentinel or Cluster?", "splits the keys"},
     {"websocket vs polling", FOUND_ANSWER, "WebSocket or polling?", "Polling costs"},
     {"real-time location tracking", FOUND_ANSWER, "WebSocket or polling?", "Polling costs"},
-    {"30~60KB", FOUND_BELIEF, "50 KB", "false"},
+    {"30~60KB", FOUND_BELIEF, "60,000", "false"},
     {"60,000 connections", FOUND_BELIEF, "60,000", "false"},
     {"1,000~2,000 connections", FOUND_BELIEF, "1,000 to 2,000", "partly true"},
     {"GC overhead", FOUND_ANSWER, "garbage collection", "fills the heap"},

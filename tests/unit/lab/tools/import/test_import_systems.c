@@ -321,8 +321,8 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "add server app-2 on app-2-host calls=bouncer calls_op=select cache=redis "
         "cache_timeout=1min stack=tomcat maxThreads=50 "
         "cache_ttl=10min cold=10% maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s "
-        "redis_client=lettuce port=8080 heap=256MiB restart=on-failure restart_by=docker "
-        "MaximumRetryCount=3");
+        "redis_client=lettuce port=8080 heap=256MiB initial_heap=64MiB restart=on-failure "
+        "restart_by=docker MaximumRetryCount=3");
     assert_output_has(
         "add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 "
         "timeout_connect=1min timeout_server=90s keepalive=no proxy_next_upstream=\"error "
