@@ -263,6 +263,12 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
          "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.14.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
         {"0.14.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
+        {"0.15.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.15.0-worker", "processed by a worker\n", "kill db"},
+        {"0.15.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.15.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
+        {"0.15.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
