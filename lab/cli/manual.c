@@ -260,21 +260,39 @@ void manual_append_overview(struct text *text, enum language language)
 {
     char prefix[120];
     text_printf(text, "outage: %s\n", description_of(manual, language));
-    text_add(text, tr(language, "Start here:\n", "시작하기:\n"));
+    text_add(text, tr(language, "\nStart here:\n", "\n시작하기:\n"));
     for (const struct manual_row *row = manual; row; row = manual_next(row)) {
         text_printf(&TEXT(prefix), "  %s", row->name);
         if (row->type == MANUAL_EXAMPLE && manual_offers(row))
             append_entry(text, prefix, description_of(row, language), EXAMPLE_COLUMNS);
     }
-    for (const struct manual_group *group = manual_groups; group->names; group++)
-        manual_append_group(text, group, language);
-    text_add(text, tr(language, "Options:", "옵션:"));
+
+    text_add(text, tr(language, "\nMore:\n", "\n더 보기:\n"));
+    append_entry(text, "  outage help commands",
+                 tr(language,
+                    "list all commands, including those that measure a system, review "
+                    "your project or create content",
+                    "시스템 측정, 내 프로젝트 검토, 콘텐츠 작성을 포함한 전체 명령 목록"),
+                 EXAMPLE_COLUMNS);
+    append_entry(text, "  outage COMMAND --help",
+                 tr(language, "show a command's options and examples", "명령의 옵션과 예제"),
+                 EXAMPLE_COLUMNS);
+
+    text_add(text, tr(language, "\nOptions:", "\n옵션:"));
     manual_append_option_name(text, global_options);
     for (const struct manual_row *row = manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
             manual_append_option_name(text, row);
-    text_printf(text, "\n%s:  outage COMMAND --help, outage help --options, outage version\n",
-                tr(language, "More", "더 보기"));
+    text_add_char(text, '\n');
+}
+
+void manual_append_commands(struct text *text, enum language language)
+{
+    for (const struct manual_group *group = manual_groups; group->names; group++)
+        manual_append_group(text, group, language);
+    text_add(text,
+             tr(language, "\n`outage COMMAND --help` shows a command's options and examples.\n",
+                "\n명령의 옵션과 예제는 `outage COMMAND --help`로 확인하세요.\n"));
 }
 
 /* --- Machine-readable lists ------------------------------------------------------------------- */

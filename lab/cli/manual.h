@@ -46,8 +46,10 @@ const char *manual_nearest(const char *word);
 /* Like manual_nearest, but for the options of a subcommand, without their dashes. */
 const char *manual_nearest_option(const char *word, const struct manual_row *command);
 
-/* Appends the one-screen overview that `outage --help` prints. */
+/* Appends the overview that `outage --help` prints, which has only a learner's commands. */
 void manual_append_overview(struct text *text, enum language language);
+/* Appends every subcommand under its group's heading, for `outage help commands`. */
+void manual_append_commands(struct text *text, enum language language);
 /* Appends the help page of a subcommand. */
 void manual_page(struct text *text, const struct manual_row *command, enum language language);
 /* Appends lines, and wraps those that are wider than the page. Continuation lines are indented

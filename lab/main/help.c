@@ -45,6 +45,13 @@ static int list_options(char **argv, enum language language)
     return help_print(&text, language);
 }
 
+static int help_print_commands(enum language language)
+{
+    struct text text = TEXT_CLEARED(help_buffer);
+    manual_append_commands(&text, language);
+    return help_print(&text, language);
+}
+
 int help_print_page(char **argv, enum language language)
 {
     const struct manual_row *command = argv ? find_manual_page(argv) : NULL;
@@ -98,6 +105,8 @@ int help_command(int argc, char **argv, enum language language)
     struct error error;
     if (argc > 1 && strcmp(argv[1], "--options") == 0)
         return list_options(argv + 2, language);
+    if (argc == 2 && strcmp(argv[1], "commands") == 0)
+        return help_print_commands(language);
     if (argc == 2 && strcmp(argv[1], "-") == 0)
         return help_search_standard_input(language);
     const struct manual_row *row = argc > 1 ? find_manual_page(argv + 1) : NULL;

@@ -60,6 +60,9 @@ static void help_fits_on_a_screen(void **unused)
         assert_int_equal(sh("$O --help --lang %s", languages[i]), 0);
         assert_in_range(max_line_width(output), 40, 80);
         assert_in_range(count_lines(output), 15, 23);
+        assert_int_equal(sh("$O help commands --lang %s", languages[i]), 0);
+        assert_in_range(max_line_width(output), 40, 80);
+        assert_in_range(count_lines(output), 15, 23);
         assert_int_equal(sh("$O help --options | grep -v ^- | cut -f1 | while read -r name; do "
                             "$O $name --help --lang %s || exit 1; done",
                             languages[i]),
@@ -69,15 +72,28 @@ static void help_fits_on_a_screen(void **unused)
     }
 }
 
-static void the_overview_starts_with_learning_and_names_every_command(void **unused)
+static void the_overview_has_the_commands_of_a_learner_and_points_to_the_rest(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O --help --lang en"), 0);
-    assert_non_null(strstr(output, "capacity\nStart here:\n  outage  "));
+    assert_non_null(strstr(output, "capacity\n\nStart here:\n  outage  "));
+    assert_non_null(strstr(output, "\n  outage on-call site-down  "));
+    assert_non_null(strstr(output, "\n  outage help commands  "));
+    assert_null(strstr(output, "import"));
+    assert_null(strstr(output, "seal"));
+    assert_null(strstr(output, "--options"));
+}
+
+static void the_second_help_page_names_every_command_once(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh("$O help commands --lang en"), 0);
     assert_non_null(strstr(output, "\nMeasure a system:\n  run  "));
     assert_int_equal(
-        sh("page=$($O --help); for name in $($O help --options | cut -f1 | grep -v ' '); do "
-           "echo \"$page\" | grep -qE \"(outage|COMMAND) $name|  $name( |$)\" || echo $name; done"),
+        sh("page=$($O help commands --lang en); "
+           "for name in $($O help --options | cut -f1 | grep -v '^-\\| '); do "
+           "[ $(echo \"$page\" | grep -cE \"^(.{40})?  $name  \") = 1 ] || echo $name; "
+           "done"),
         0);
     assert_string_equal(output, "");
 }
@@ -166,7 +182,7 @@ static void kinds_and_help_come_from_the_tables(void **unused)
     assert_int_equal(sh("$O help power-cut && $O help --lang ko expect"), 0);
     assert_int_equal(sh("$O help apendfsync 2>&1"), 2);
     assert_non_null(strstr(output, "appendfsync"));
-    assert_int_equal(sh("$O --help"), 0);
+    assert_int_equal(sh("$O help commands"), 0);
     assert_non_null(strstr(output, "sweep"));
 }
 
@@ -176,7 +192,8 @@ int main(void)
         cmocka_unit_test(each_subcommand_has_its_help),
         cmocka_unit_test(each_option_appears_in_the_help),
         cmocka_unit_test(help_fits_on_a_screen),
-        cmocka_unit_test(the_overview_starts_with_learning_and_names_every_command),
+        cmocka_unit_test(the_overview_has_the_commands_of_a_learner_and_points_to_the_rest),
+        cmocka_unit_test(the_second_help_page_names_every_command_once),
         cmocka_unit_test(typical_newcomer_input_gets_guidance),
         cmocka_unit_test(help_finds_the_topics_of_lessons),
         cmocka_unit_test(a_missing_argument_gets_a_complete_example),

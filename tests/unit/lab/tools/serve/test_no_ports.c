@@ -20,6 +20,7 @@ static void help_lists_all_but_serve(void **state)
         struct text text = TEXT(page);
         text_clear(&text);
         manual_append_overview(&text, language);
+        manual_append_commands(&text, language);
         manual_append_list(&text, NULL, language);
         assert_null(strstr(page, "serve"));
         assert_non_null(strstr(page, "outage explore persistence"));
