@@ -67,7 +67,7 @@ label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers q
             level_variations questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
 
 # These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
-label_tests(costly NAMED "^experiment_.*" answers_page beliefs belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
+label_tests(costly NAMED "^experiment_.*" answers_page measured_page beliefs belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
 label_tests(costly NAMED link_notices released "released_(lessons?|pictures|map_questions|scripts)" earlier_scripts command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
