@@ -41,8 +41,5 @@ void limit_recovery_prefetch(struct limit_trial_pool *pool, const struct limit_c
 /* Appends a sentence on the recovery from an overload, or nothing if that was not tested. */
 void limit_recovery_append(struct text *text, const struct limit_result *result,
                            enum language language);
-/* Returns whether the system kept failing after an overload, although the load was below its
- * limit. */
-bool limit_recovery_is_poor(const struct limit_result *result);
 
 #endif

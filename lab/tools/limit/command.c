@@ -2,19 +2,18 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/tools/import/import.h"
 #include "lab/session/runner/runner.h"
+#include "lab/tools/limit/progress_line.h"
 #include "lab/tools/limit/report.h"
 #include "lab/tui/term/wall_clock.h"
 
 #define OPTION_VALUES_MAX 256 /* The maximum number of values for one option. */
 #define REPORT_BYTES      65536
-#define CLEAR_LINE        "\r\033[K"
 
 struct option_values {
     const char *items[OPTION_VALUES_MAX + 1];
@@ -25,7 +24,8 @@ struct limit_args {
     struct limit_options options;
     struct option_values untils, withs, sets;
     uint32_t jobs;
-    bool json, shows_progress, printed_headline;
+    bool json, printed_headline;
+    struct limit_progress_line progress;
     uint64_t began_ns;
 };
 
@@ -87,35 +87,12 @@ static bool parse_limit_option(void *user, const struct manual_row *option, cons
     case 'n':
         return parse_bounded_option(limit_args, "--jobs", value, 0, RUNNER_JOBS_MAX,
                                     &limit_args->jobs);
+    case 'l':
+        limit_args->options.defers_follow_up = true;
+        return true;
     default:
         return limit_args->json = true;
     }
-}
-
-/* Prints one progress line, which the next one overwrites. */
-static void print_limit_progress(const struct limit_result *result, enum language language)
-{
-    static const char *const stages[][LANGUAGES] = {
-        [LIMIT_SEARCHING] = {"Testing ", "테스트 중: "},
-        [LIMIT_DIAGNOSING] = {"Identifying the bottleneck at ", "병목을 찾는 중: "},
-        [LIMIT_VERIFYING] = {"Retesting the limit at ", "한계 재검증 중: "},
-        [LIMIT_TESTING_RECOVERY] = {"Testing recovery from a load above ",
-                                    "과부하 후 회복 테스트 중, 한계: "},
-        [LIMIT_TESTING_FIXES] = {"Testing the fix at ", "해결책 적용 후 테스트 중: "}};
-    char buffer[256];
-    struct text text = TEXT(buffer);
-    bool is_varying_load = result->stage == LIMIT_SEARCHING || result->stage == LIMIT_VERIFYING ||
-                           result->stage == LIMIT_TESTING_FIXES;
-    uint64_t load = result->limit;
-    if (result->stage == LIMIT_TESTING_FIXES && result->trial_count)
-        load = result->trials[result->trial_count - 1].load;
-    text_add(&text, stages[result->stage][language]);
-    limit_append_load(&text, &result->load_setting,
-                      is_varying_load && result->pending_load ? result->pending_load : load,
-                      language);
-    fprintf(stderr,
-            language == LANGUAGE_KO ? CLEAR_LINE "%s (%u번째 실행)" : CLEAR_LINE "%s (run %u)",
-            buffer, result->runs + 1);
 }
 
 static void print_limit_headline(struct limit_args *limit_args, const struct limit_result *result)
@@ -125,7 +102,7 @@ static void print_limit_headline(struct limit_args *limit_args, const struct lim
         return;
     limit_args->printed_headline = true;
     limit_append_headline(&TEXT_CLEARED(buffer), result, &limit_args->options);
-    fputs(limit_args->shows_progress ? CLEAR_LINE : "", stderr);
+    limit_progress_line_erase(&limit_args->progress);
     puts(buffer);
     fflush(stdout);
 }
@@ -135,8 +112,7 @@ static bool on_limit_progress(void *user, const struct limit_result *result)
     struct limit_args *limit_args = user;
     if (result->stage > LIMIT_VERIFYING)
         print_limit_headline(limit_args, result);
-    if (limit_args->shows_progress && result->stage != LIMIT_DONE)
-        print_limit_progress(result, limit_args->options.language);
+    limit_progress_line_show(&limit_args->progress, result);
     return !caught_signal && !ferror(stdout);
 }
 
@@ -156,13 +132,11 @@ static void exit_on_signal(struct limit_args *limit_args, const struct limit_res
     enum language language = limit_args->options.language;
     char buffer[256];
     struct text text = TEXT_CLEARED(buffer);
-    uint64_t passed_load = 0;
+    const uint64_t passed_load = limit_range_of(result, result->trial_count).passed;
     if (!limit_args->json && result->stage > LIMIT_SEARCHING)
         print_limit_report(limit_args, result);
     fflush(stdout);
-    for (uint32_t i = 0; result->stage == LIMIT_SEARCHING && i < result->trial_count; i++)
-        passed_load = result->trials[i].has_passed ? result->trials[i].load : passed_load;
-    if (passed_load) {
+    if (passed_load && result->stage == LIMIT_SEARCHING) {
         text_add(&text,
                  tr(language, "; the highest load that passed was ", ", 통과한 최대 부하: "));
         limit_append_load(&text, &result->load_setting, passed_load, language);
@@ -182,7 +156,7 @@ static int search_all(struct limit_args *limit_args, struct limit_search *search
         signal(SIGINT, SIG_IGN);
     signal(SIGTERM, on_signal);
     bool completed = limit_work_all(search, limit_args->jobs, on_limit_progress, limit_args);
-    fputs(limit_args->shows_progress ? CLEAR_LINE : "", stderr);
+    limit_progress_line_erase(&limit_args->progress);
     if (caught_signal)
         exit_on_signal(limit_args, result);
     if (!completed)
@@ -225,7 +199,7 @@ int limit_command(int argc, char **argv, enum language language)
     struct limit_args limit_args = {.options = {.language = language,
                                                 .max_bottlenecks = LIMIT_BOTTLENECKS,
                                                 .seeds = LIMIT_SEEDS},
-                                    .shows_progress = isatty(STDERR_FILENO),
+                                    .progress = limit_progress_line_open(language),
                                     .began_ns = wall_ns()};
     size_t bytes;
     batch_guard();

@@ -28,8 +28,10 @@ struct limit_options {
     /* The number of bottlenecks to identify. The limit is searched again after fixing each one
      * but the last. */
     uint32_t max_bottlenecks;
-    uint32_t seeds;         /* At least 1. */
-    bool skip_recovery;     /* Skip the test of recovery from an overload. */
+    uint32_t seeds;     /* At least 1. */
+    bool skip_recovery; /* Skip the test of recovery from an overload. */
+    /* Stop after the headline, until limit_start_follow_up() is called. */
+    bool defers_follow_up;
     enum language language; /* The language of error messages. */
     /* Size limits for each world. NULL here and 0 below select the defaults. */
     const struct world_limits *limits;
@@ -46,6 +48,7 @@ struct limit_trial {
     uint64_t load;
     uint32_t fix_count; /* The number of bottlenecks that had been fixed for this step. */
     bool has_passed;
+    bool was_generator_limited; /* It failed while the load generator was the bottleneck. */
     struct goals_judgment judgment;
     struct limit_usage busiest[LIMIT_USAGES];
     uint8_t max_percent[RESOURCE_TYPES]; /* See struct limit_verdict. */
@@ -153,6 +156,10 @@ bool limit_work(struct limit_search *search, uint64_t budget);
 bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*should_continue)(void *user, const struct limit_result *result),
                     void *user);
+/* Adds the deferred follow-up to the search: the recovery test, the limit and the bottleneck after
+ * the fix, and the search without mitigations. The result is that of a search that never
+ * stopped. */
+void limit_start_follow_up(struct limit_search *search);
 /* Returns the result so far. The pointer stays valid until the search is closed. */
 const struct limit_result *limit_result(const struct limit_search *search);
 /* Appends a world file that runs this load, with the first `fix_count` bottlenecks fixed. */
@@ -167,6 +174,13 @@ uint64_t limit_round_down(uint64_t load);
 /* Appends a load, such as "4,000 users" or "170 requests/s". */
 void limit_append_load(struct text *text, const struct limit_load_setting *load_setting,
                        uint64_t load, enum language language);
+/* Appends a load without the noun that it counts, such as "4,000" or "250ms". */
+void limit_append_load_number(struct text *text, const struct limit_load_setting *load_setting,
+                              uint64_t load);
+/* Appends "4,000 to 8,000 users", or "at least 4,000 users" or "below 8,000 users" if the other
+ * load is 0. */
+void limit_append_range(struct text *text, const struct limit_load_setting *load_setting,
+                        uint64_t passed, uint64_t failed, enum language language);
 /* Appends "The limit is about 4,000 users. Bottleneck: CPU on web-1 (cores=2)." It can be called
  * from LIMIT_DIAGNOSING on. */
 void limit_append_conclusion(struct text *text, const struct limit_result *result,

@@ -205,6 +205,13 @@ static void record_limit_result(struct limit_search *search, const struct bisect
         limit_record_pass(search, gap->low_verdict);
 }
 
+static void mark_generator_failures(struct limit_result *result, uint32_t fix_count)
+{
+    for (uint32_t i = 0; i < result->trial_count; i++)
+        if (result->trials[i].fix_count == fix_count && !result->trials[i].has_passed)
+            result->trials[i].was_generator_limited = true;
+}
+
 enum found { FOUND_NOTHING, FOUND_GAP, FOUND_BOTTLENECK };
 
 /* Finds the limit with the first `fix_count` bottlenecks fixed, and the bottleneck at that
@@ -235,6 +242,7 @@ static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_
             result->bottleneck_count = search->max_bottlenecks ? fix_count + 1 : 0;
             return FOUND_BOTTLENECK;
         }
+        mark_generator_failures(result, fix_count);
         merge_changes(&search->changes, &bottleneck->fix);
         start = gap->low;
     }
@@ -303,10 +311,15 @@ static void run_search_stages(struct limit_search *search)
     if (found != FOUND_BOTTLENECK)
         return;
     bool is_verified = result->outcome != LIMIT_FOUND || limit_verify(search, gap.low_verdict);
-    if (result->outcome != LIMIT_FOUND) {
+    if (result->outcome != LIMIT_FOUND || (is_verified && search->defers_follow_up)) {
         result->stage = LIMIT_DONE;
         return;
     }
+    if (search->defers_follow_up) {
+        result->stage = LIMIT_VERIFYING;
+        return;
+    }
+
     if (!is_verified && !search->skip_recovery)
         limit_recovery_prefetch(&search->pool, &search->changes, result);
     bool recovery_done =

@@ -81,12 +81,6 @@ bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_chang
     return true;
 }
 
-bool limit_recovery_is_poor(const struct limit_result *result)
-{
-    return result->recovery_tested && result->stage > LIMIT_TESTING_RECOVERY &&
-           !result->recovers_easily;
-}
-
 void limit_recovery_append(struct text *text, const struct limit_result *result,
                            enum language language)
 {

@@ -24,6 +24,7 @@ struct limit_search *limit_open(const char *script, size_t bytes,
         clamp_search_option(options->max_bottlenecks, 0, LIMIT_BOTTLENECKS_MAX);
     search->seeds = clamp_search_option(options->seeds, 1, LIMIT_SEEDS_MAX);
     search->skip_recovery = options->skip_recovery;
+    search->defers_follow_up = options->defers_follow_up;
     limit_plan(search);
     return search;
 }
@@ -35,6 +36,12 @@ void limit_close(struct limit_search *search)
     runner_close(search->runner);
     limit_trial_pool_close(&search->pool);
     free(search);
+}
+
+void limit_start_follow_up(struct limit_search *search)
+{
+    search->defers_follow_up = false;
+    limit_plan(search);
 }
 
 const struct limit_result *limit_result(const struct limit_search *search)

@@ -38,16 +38,22 @@ uint64_t limit_round_down(uint64_t load)
     return load / unit * unit; /* A higher load was not tested. */
 }
 
+void limit_append_load_number(struct text *text, const struct limit_load_setting *load_setting,
+                              uint64_t load)
+{
+    if (load_setting->unit == LIMIT_OTHER && load_setting->value_unit != UNIT_COUNT)
+        value_add_exact(text, load * load_setting->scale, load_setting->value_unit, NULL);
+    else
+        text_add_grouped(text, load);
+}
+
 static void append_prefixed_load(struct text *text, const struct limit_load_setting *load_setting,
                                  const char *prefix, uint64_t load, enum language language)
 {
     char number[48];
     struct text number_text = TEXT_CLEARED(number);
     text_add(load_setting->unit == LIMIT_OTHER ? text : &number_text, prefix);
-    if (load_setting->unit == LIMIT_OTHER && load_setting->value_unit != UNIT_COUNT)
-        value_add_exact(&number_text, load * load_setting->scale, load_setting->value_unit, NULL);
-    else
-        text_add_grouped(&number_text, load);
+    limit_append_load_number(&number_text, load_setting, load);
     TEXT_TEMPLATE(text, load_templates[load_setting->unit][language == LANGUAGE_KO ? 2 : load != 1],
                   number, load_setting->component, load_setting->key);
 }
@@ -56,6 +62,27 @@ void limit_append_load(struct text *text, const struct limit_load_setting *load_
                        uint64_t load, enum language language)
 {
     append_prefixed_load(text, load_setting, "", load, language);
+}
+
+void limit_append_range(struct text *text, const struct limit_load_setting *load_setting,
+                        uint64_t passed, uint64_t failed, enum language language)
+{
+    char buffer[200];
+    struct text loads = TEXT_CLEARED(buffer);
+    if (!failed) {
+        limit_append_load(&loads, load_setting, passed, language);
+        text_printf(text, tr(language, "at least %s", "%s 이상"), buffer);
+    } else if (!passed) {
+        limit_append_load(&loads, load_setting, failed, language);
+        text_printf(text, tr(language, "below %s", "%s 미만"), buffer);
+    } else {
+        const char *const *templates = load_templates[load_setting->unit];
+        limit_append_load_number(&loads, load_setting, passed);
+        text_add(&loads, tr(language, " to ", "~"));
+        limit_append_load_number(&loads, load_setting, failed);
+        TEXT_TEMPLATE(text, tr(language, templates[1], templates[2]), buffer,
+                      load_setting->component, load_setting->key);
+    }
 }
 
 void limit_append_conclusion(struct text *text, const struct limit_result *result,

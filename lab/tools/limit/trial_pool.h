@@ -90,7 +90,7 @@ void limit_trial_pool_close(struct limit_trial_pool *pool);
 struct limit_search {
     struct limit_trial_pool pool;
     uint32_t max_bottlenecks, seeds;
-    bool skip_recovery;
+    bool skip_recovery, defers_follow_up;
     struct limit_result result;
     struct limit_result unmitigated; /* The result for the world without its mitigations. */
     struct limit_changes changes;    /* The plan's working list of changes. */

@@ -92,6 +92,7 @@ static bool search_open(struct model *model, const struct limit_changes *fixes, 
         .sets = (const char *const[]){start ? start_setting : NULL, NULL},
         .max_bottlenecks = LIMIT_BOTTLENECKS,
         .seeds = LIMIT_SEEDS,
+        .defers_follow_up = true,
         .language = model->language};
     struct limit_search *search = limit_open(script, bytes, &options, &error);
     save_baseline_result(finder);
@@ -110,7 +111,7 @@ static bool search_open(struct model *model, const struct limit_changes *fixes, 
     finder->shown_count = finder->guesses.count = 0;
     finder->since_last_run_ns = finder->elapsed_ns = finder->selected_load = 0;
     finder->progress = limit_get_progress(search);
-    finder->fix_removes_limit = false;
+    finder->fix_removes_limit = finder->has_follow_up = false;
     return true;
 }
 
@@ -155,6 +156,13 @@ bool finder_next_round(struct model *model)
     finder->applied_fixes = fixes;
     finder->round++;
     return true;
+}
+
+void finder_start_follow_up(struct finder *finder)
+{
+    finder->has_follow_up = true;
+    limit_start_follow_up(finder->search);
+    finder->progress = limit_get_progress(finder->search);
 }
 
 bool finder_set_goal(struct model *model, const char *goal)
@@ -254,6 +262,32 @@ const struct limit_bottleneck *finder_bottleneck(const struct finder *finder)
     return result && result->bottlenecks[0].fix.count ? result->bottlenecks : NULL;
 }
 
+bool finder_can_test_recovery(const struct finder *finder)
+{
+    return limit_result(finder->search)->load_setting.value_unit == UNIT_RATE;
+}
+
+bool finder_can_test_fix(const struct finder *finder)
+{
+    return finder_bottleneck(finder) && !finder->guesses.count && !finder->fix_removes_limit;
+}
+
+bool finder_offers_follow_up(const struct finder *finder)
+{
+    if (!finder_limit(finder) || finder->has_follow_up)
+        return false;
+    return finder_can_test_recovery(finder) || finder_can_test_fix(finder) ||
+           limit_result(finder->search)->mitigations.count;
+}
+
+bool finder_is_searching(const struct finder *finder)
+{
+    const struct limit_result *result = limit_result(finder->search);
+    if (result->stage == LIMIT_TESTING_FIXES)
+        return finder_can_test_fix(finder) || result->mitigations.count;
+    return result->stage != LIMIT_DONE;
+}
+
 int finder_list_runs(const struct finder *finder, const struct limit_trial *runs[LIMIT_TRIALS_MAX])
 {
     int count = 0;
@@ -319,15 +353,6 @@ static bool is_limit_screen_open(const struct model *model)
     return model->screen == PLACE_LIMIT && finder_of(model)->search;
 }
 
-static bool is_searching(const struct finder *finder)
-{
-    const struct limit_result *result = limit_result(finder->search);
-    /* The last stage measures a smaller fix, and the system without its mitigations. */
-    bool can_skip_rest = result->stage == LIMIT_TESTING_FIXES && finder->fix_removes_limit &&
-                         !result->mitigations.count;
-    return result->stage != LIMIT_DONE && !can_skip_rest;
-}
-
 static bool has_run_to_show(const struct finder *finder)
 {
     return finder->phase == FINDER_RUNS && finder_has_unseen_run(finder);
@@ -336,7 +361,7 @@ static bool has_run_to_show(const struct finder *finder)
 bool finder_is_active(const struct model *model)
 {
     const struct finder *finder = finder_of(model);
-    return is_limit_screen_open(model) && (is_searching(finder) || has_run_to_show(finder) ||
+    return is_limit_screen_open(model) && (finder_is_searching(finder) || has_run_to_show(finder) ||
                                            preview_world_is_running(&finder->preview) ||
                                            finder_shown_load(finder) != finder->preview.load);
 }
@@ -353,7 +378,7 @@ static void clear_message_on_result(struct model *model, bool had_result)
 static void update_progress(struct model *model, uint64_t elapsed_ns)
 {
     struct finder *finder = finder_of(model);
-    if (finder->phase != FINDER_RUNS || finder_has_result(finder))
+    if (finder->phase != FINDER_RUNS || (finder_has_result(finder) && !finder_is_searching(finder)))
         return;
     uint64_t before_ns = finder->elapsed_ns;
     finder->elapsed_ns += elapsed_ns;
@@ -408,7 +433,7 @@ bool finder_work(struct model *model)
             finder->preview.ready != was_ready || !preview_world_is_running(&finder->preview);
         return true;
     }
-    if (!is_searching(finder))
+    if (!finder_is_searching(finder))
         return false;
     bool had_result = finder_has_result(finder);
     model->redraw |= advance_search(finder);
@@ -419,6 +444,7 @@ bool finder_work(struct model *model)
 void finder_finish(struct model *model)
 {
     struct finder *finder = finder_of(model);
+    finder_start_follow_up(finder);
     while (limit_work(finder->search, TASK_EVENTS))
         ;
     while (finder_has_unseen_run(finder))

@@ -32,6 +32,7 @@ struct finder {
     /* The fix raises a connection limit to its ceiling, which goes further than the change that
      * the search has measured. */
     bool fix_removes_limit;
+    bool has_follow_up;     /* The user has started this round's follow-up tests. */
     uint64_t selected_load; /* The load of the selected run; 0 selects the limit. */
     bool was_playing;       /* Whether the sandbox was playing when the screen opened. */
     char goal[FIELD_BYTES]; /* Conditions, separated by commas, that replace the file's goals. */
@@ -56,6 +57,8 @@ bool finder_open(struct model *model);
 /* Applies the fix and starts the next round. On failure, returns false as above and keeps the
  * current round. */
 bool finder_next_round(struct model *model);
+/* Starts the tests that follow the limit. See limit_start_follow_up(). */
+void finder_start_follow_up(struct finder *finder);
 /* Repeats this round with other goals. Fails like finder_open(). */
 bool finder_set_goal(struct model *model, const char *goal);
 /* Applies the fixes to the open world as a single undo step. Fails like finder_open(). */
@@ -80,6 +83,16 @@ finder_next_load(const struct finder *finder); /* Returns the load of the run th
  * relieves it. */
 const struct limit_bottleneck *finder_bottleneck(const struct finder *finder);
 
+/* Returns whether the follow-up would test recovery from an overload. */
+bool finder_can_test_recovery(const struct finder *finder);
+/* Returns whether the follow-up would show the limit and the bottleneck after the fix. They are
+ * withheld from users who guess, and they do not apply to a fix that removes a limit. */
+bool finder_can_test_fix(const struct finder *finder);
+/* Returns whether the limit is shown, and a follow-up that has not started would add to it. */
+bool finder_offers_follow_up(const struct finder *finder);
+/* Returns whether the search has runs left whose results the screen would show. */
+bool finder_is_searching(const struct finder *finder);
+
 /* Fills `runs` with the runs that have appeared, sorted by load, and returns their number. */
 int finder_list_runs(const struct finder *finder, const struct limit_trial *runs[LIMIT_TRIALS_MAX]);
 /* Returns NULL before the first run. */
@@ -101,7 +114,7 @@ static inline bool run_is_overloaded(const struct limit_trial *run)
 bool finder_is_active(const struct model *model);
 void finder_tick(struct model *model, uint64_t elapsed_ns);
 bool finder_work(struct model *model);
-/* Runs the whole search at once, for use without an event loop. */
+/* Runs the whole search and its follow-up at once, for use without an event loop. */
 void finder_finish(struct model *model);
 
 #endif

@@ -169,7 +169,7 @@ void findings_append_result(const struct model *model, struct text *to)
     *result = *limit_result(finder->search);
     if (finder->fix_removes_limit)
         result->bottlenecks[0].fix = finder->fix;
-    bool with_next = !model->slices || (!finder->guesses.count && !finder->fix_removes_limit);
+    bool with_next = !model->slices || finder_can_test_fix(finder);
     limit_append_findings(to, result, finder_previous_result(finder), with_next, model->language);
     free(result);
 }

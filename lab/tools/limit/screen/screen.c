@@ -279,6 +279,16 @@ static bool has_changes(const struct model *model)
     return is_showing_runs(model) && finder_of(model)->applied_fixes.count > 0;
 }
 
+static bool can_start_follow_up(const struct model *model)
+{
+    return is_showing_runs(model) && finder_offers_follow_up(finder_of(model));
+}
+
+static void start_follow_up(struct model *model)
+{
+    finder_start_follow_up(finder_of(model));
+}
+
 static void select_run(struct model *model, int delta)
 {
     struct finder *finder = finder_of(model);
@@ -359,8 +369,13 @@ static void copy_result(struct model *model)
 
 static unsigned list_limit_menu(const struct model *model, struct action rows[MENU_ROWS_MAX])
 {
-    static const struct action offered[] = {{.label = "a"}, {.label = "v"}, {.label = "i"},
-                                            {.label = "e"}, {.label = "y"}, {0}};
+    static const struct action offered[] = {{.label = "a"},
+                                            {.label = "t"},
+                                            {.label = "v"},
+                                            {.label = "i"},
+                                            {.label = "e"},
+                                            {.label = "y"},
+                                            {0}};
     return phone_list_working_keys(model, offered, rows);
 }
 
@@ -368,6 +383,11 @@ static const struct action keys[] = {
     {"Enter", IN_HELP, {"try the fix", "해결책 적용해 보기"}, .call = try_fix, .here = has_fix},
     {"Enter", UNLISTED, .call = replay_run, .here = can_replay},
     {"a", ON_LINE, {"keep the fixes", "변경 사항 유지"}, .call = apply_fixes, .here = has_changes},
+    {"t",
+     ON_LINE,
+     {"more tests", "추가 테스트"},
+     .call = start_follow_up,
+     .here = can_start_follow_up},
     {"<-",
      ON_LINE,
      {"select a run", "실행 선택"},

@@ -2,6 +2,7 @@
 #include "lab/tools/limit/screen/search_status.h"
 
 #include "lab/tools/limit/progress.h"
+#include "lab/tools/limit/range.h"
 #include "lab/tools/limit/screen/findings.h"
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/text.h"
@@ -14,49 +15,40 @@ static bool is_retesting(const struct finder *finder)
     return !finder_has_unseen_run(finder) && limit_result(finder->search)->stage == LIMIT_VERIFYING;
 }
 
-/* Every text has a short form, because a load of six digits leaves little room at 80 columns. */
+/* Every text has shorter forms, because a load of six digits leaves little room at 80 columns. */
 static const char *describe_limit_bounds(struct frame_context *frame, const struct finder *finder,
                                          int columns)
 {
-    enum { NONE, BEFORE_FIX, AT_LEAST, BELOW, BETWEEN };
-    static const char *const formats[][2][LANGUAGES] = {
-        [NONE] = {{"Searching for the limit...", "한계를 찾는 중입니다..."},
-                  {"Searching...", "탐색 중..."}},
-        [BEFORE_FIX] = {{"%s passed before the fix.", "변경 전에는 %s까지 통과했습니다."},
-                        {"Before: %s", "변경 전: %s"}},
-        [AT_LEAST] = {{"The limit is at least %s.", "한계는 %s 이상입니다."},
-                      {"At least %s", "%s 이상"}},
-        [BELOW] = {{"The limit is below %s.", "한계는 %s 미만입니다."}, {"Below %s", "%s 미만"}},
-        [BETWEEN] = {{"The limit is between %s and %s.", "한계는 %s 이상, %s 미만입니다."},
-                     {"%s to %s", "%s~%s"}}};
-    const struct limit_trial *runs[LIMIT_TRIALS_MAX];
-    uint64_t passed = 0, failed = 0;
-    for (int i = 0, count = finder_list_runs(finder, runs); i < count && !failed; i++)
-        *(runs[i]->has_passed ? &passed : &failed) = runs[i]->load;
-    if (is_retesting(finder)) {
-        enum language language = frame->model->language;
-        const char *load = findings_format_short_load(frame, finder, finder_next_load(finder));
+    const enum language language = frame->model->language;
+    const struct limit_result *result = limit_result(finder->search);
+    const struct limit_range range = limit_range_of(result, finder->shown_count);
+    if (!range.passed && !range.failed && !finder->round)
+        return UI_FIT(columns,
+                      tr(language, "Searching for the limit...", "한계를 찾는 중입니다..."),
+                      tr(language, "Searching...", "탐색 중..."));
+    if (!range.passed && !range.failed) {
+        const char *old = findings_format_short_load(frame, finder, result->load_setting.start);
         return UI_FIT(columns,
                       frame_context_print(frame,
-                                          tr(language, "Checking that %s lasts...",
-                                             "%s 부하를 재검증하는 중입니다..."),
-                                          load),
-                      tr(language, "Retesting...", "재검증 중..."));
+                                          tr(language, "%s passed before the fix.",
+                                             "변경 전에는 %s까지 통과했습니다."),
+                                          old),
+                      frame_context_print(frame, tr(language, "Before: %s", "변경 전: %s"), old));
     }
-    int bounds = passed && failed ? BETWEEN
-                 : passed         ? AT_LEAST
-                 : failed         ? BELOW
-                 : finder->round  ? BEFORE_FIX
-                                  : NONE;
-    uint64_t first = passed   ? passed
-                     : failed ? failed
-                              : limit_result(finder->search)->load_setting.start;
-    const char *texts[2];
-    for (int i = 0; i < 2; i++)
-        texts[i] = frame_context_print(frame, formats[bounds][i][frame->model->language],
-                                       findings_format_short_load(frame, finder, first),
-                                       findings_format_short_load(frame, finder, failed));
-    return UI_FIT(columns, texts[0], texts[1]);
+
+    const char *failed = findings_format_short_load(frame, finder, range.failed), *bounds;
+    if (!range.failed)
+        bounds = frame_context_print(frame, tr(language, "at least %s", "%s 이상"),
+                                     findings_format_short_load(frame, finder, range.passed));
+    else if (!range.passed)
+        bounds = frame_context_print(frame, tr(language, "below %s", "%s 미만"), failed);
+    else
+        bounds = frame_context_print(frame, tr(language, "%s to %s", "%s~%s"),
+                                     GROUPED(range.passed), failed);
+    return UI_FIT(
+        columns,
+        frame_context_print(frame, tr(language, "Provisional limit: %s", "잠정 한계: %s"), bounds),
+        frame_context_print(frame, tr(language, "So far: %s", "잠정: %s"), bounds), bounds);
 }
 
 static const char *describe_current_run(struct frame_context *frame, const struct finder *finder,
@@ -77,12 +69,19 @@ static const char *describe_current_run(struct frame_context *frame, const struc
             ? tr(language, "finished", "완료")
             : frame_context_print(frame, activities[progress->activity][language],
                                   GROUPED(progress->connected), GROUPED(progress->users));
-    return UI_FIT(
-        columns,
-        frame_context_print(frame, tr(language, "Run %u: %s", "실행 %u: %s"), number, activity),
-        activity,
-        frame_context_print(frame, tr(language, "%s connected", "%s명 접속"),
-                            GROUPED(progress->connected)));
+    const char *run =
+        frame_context_print(frame, tr(language, "Run %u: %s", "실행 %u: %s"), number, activity);
+    if (finder_is_diagnosing(finder) || is_retesting(finder)) {
+        const char *stage = tr(language, "Retesting", "재검증 중");
+        if (finder_is_diagnosing(finder))
+            stage = tr(language, "Finding bottleneck", "병목 찾는 중");
+        return UI_FIT(columns, frame_context_print(frame, "%s. %s", stage, run),
+                      frame_context_print(frame, "%s: %s", stage, activity),
+                      frame_context_print(frame, "%s...", stage));
+    }
+    return UI_FIT(columns, run, activity,
+                  frame_context_print(frame, tr(language, "%s connected", "%s명 접속"),
+                                      GROUPED(progress->connected)));
 }
 
 void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas, struct rect area,
@@ -104,14 +103,9 @@ void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas
 void search_status_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                         const struct finder *finder)
 {
-    enum language language = frame->model->language;
     const struct limit_progress *progress = &finder->progress;
     ui_text(canvas, area.row, area.column, 0, STYLE_STRONG,
-            finder_is_diagnosing(finder)
-                ? UI_FIT(area.columns,
-                         tr(language, "Identifying the bottleneck...", "병목을 찾는 중입니다..."),
-                         tr(language, "Finding bottleneck...", "병목 찾는 중..."))
-                : describe_limit_bounds(frame, finder, area.columns));
+            describe_limit_bounds(frame, finder, area.columns));
     ui_text(canvas, area.row + 1, area.column, 0, STYLE_TEXT,
             describe_current_run(frame, finder, area.columns));
     area.row += 2;

@@ -181,18 +181,24 @@ static void r_ends_response_faults(void **state)
     close_lab(lab);
 }
 
-static const struct limit_result *run_limit_search(struct lab *lab)
+static void wait_for_limit_search(struct lab *lab)
 {
-    type(lab, "m");
-    press(lab, KEY_CODE_ENTER);
-    const struct finder *search_state = finder_of(&lab->model);
-    while (!finder_has_result(search_state) ||
-           limit_result(search_state->search)->stage != LIMIT_DONE) {
+    const struct finder *finder = finder_of(&lab->model);
+    while (!finder_has_result(finder) || finder_is_searching(finder)) {
         update_time(&lab->model, 5 * FRAME_NS);
         for (int i = 0; i < 20 && update_work(&lab->model); i++)
             ;
     }
-    return limit_result(search_state->search);
+}
+
+static const struct limit_result *run_limit_search(struct lab *lab)
+{
+    type(lab, "m");
+    press(lab, KEY_CODE_ENTER);
+    wait_for_limit_search(lab);
+    type(lab, "t");
+    wait_for_limit_search(lab);
+    return limit_result(finder_of(&lab->model)->search);
 }
 
 static void m_shows_what_a_mitigation_changes(void **state)
@@ -211,6 +217,7 @@ static void m_shows_what_a_mitigation_changes(void **state)
     assert_false(result->unmitigated.recovers_easily);
     assert_shows(lab, "Before your change");
     assert_shows(lab, "only if load drops to 8");
+    assert_shows(lab, "restores service within");
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
     type(lab, "i");

@@ -7,6 +7,7 @@
 #include "lab/app/commands/command.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/mouse.h"
+#include "lab/tools/limit/range.h"
 #include "lab/tools/limit/screen/connection_limit.h"
 #include "lab/tools/limit/screen/bottleneck_rounds.h"
 
@@ -50,8 +51,7 @@ static const struct limit_result *result_of(const struct lab *lab)
 static void finish_search(struct lab *lab)
 {
     const struct finder *walk = finder_of(&lab->model);
-    while (!finder_has_result(walk) ||
-           result_of(lab)->stage < (walk->fix_removes_limit ? LIMIT_TESTING_FIXES : LIMIT_DONE)) {
+    while (!finder_has_result(walk) || finder_is_searching(walk)) {
         assert_true(update_wants_frames(&lab->model));
         advance_frame(lab);
     }
@@ -186,7 +186,6 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
     (void)state;
     type(lab, "m");
     assert_in_range(limit_of(lab), 18, 20);
-    assert_shows(lab, "After a 10 s overload");
     assert_shows(lab, "Try this fix");
     assert_shows(lab, "web CPU");
     assert_hides(lab, "web-1 CPU");
@@ -206,6 +205,69 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
     assert_int_equal(look_setting(look, look_part(look, "web"), "maxThreads"), 4);
     type(lab, "m");
     assert_in_range(limit_of(lab), 37, 40);
+    close_lab(lab);
+}
+
+static void recovery_and_the_next_bottleneck_wait_for_their_key(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_world(language, shop_world);
+        type(lab, "m");
+        const uint64_t limit = limit_of(lab);
+        assert_false(update_work(&lab->model));
+        assert_false(result_of(lab)->recovery_tested);
+        assert_int_equal(result_of(lab)->bottleneck_count, 1);
+        assert_fits_all_sizes(lab);
+        assert_shows(lab, tr(language, "Press t to test recovery", "t를 누르면 과부하 후"));
+
+        type(lab, "t");
+        assert_fits_all_sizes(lab);
+        assert_shows(lab, tr(language, "Testing recovery", "회복 테스트 중"));
+        assert_shows(lab, tr(language, "Measuring the new limit", "새 한계를 측정하는 중"));
+        assert_hides(lab, tr(language, "t more tests", "t 추가 테스트"));
+
+        finish_search(lab);
+        assert_int_equal(finder_limit(finder_of(&lab->model)), limit);
+        assert_in_range(result_of(lab)->bottlenecks[0].limit, 37, 40);
+        assert_fits_all_sizes(lab);
+        assert_shows(lab, tr(language, "After a 10 s overload", "10초간 과부하 후"));
+        assert_shows(lab, tr(language, "Estimated limit", "예상 한계"));
+
+        limit_of(lab); /* The next round waits for the key again. */
+        assert_false(result_of(lab)->recovery_tested);
+        assert_shows(lab, tr(language, "t more tests", "t 추가 테스트"));
+        close_lab(lab);
+    }
+}
+
+static void the_recovery_moves_below_a_banner_that_is_too_narrow(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
+    (void)state;
+    type(lab, "m");
+    limit_of(lab);
+    type(lab, "t");
+    finish_search(lab);
+    /* A real search for six digits takes many seconds, and only the number's width matters. */
+    ((struct limit_result *)result_of(lab))->limit = 123456;
+    assert_true(canvas_resize(&lab->canvas, 24, 80));
+    update_size(&lab->model, 24, 80);
+    assert_shows(lab, "After a 10 s overload");
+    close_lab(lab);
+}
+
+static void more_tests_do_not_reveal_the_next_guess(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
+    (void)state;
+    type(lab, "m30");
+    limit_of(lab);
+    type(lab, "t");
+    finish_search(lab);
+    assert_shows(lab, "After a 10 s overload");
+    assert_shows(lab, "What is the new limit?");
+    assert_true(result_of(lab)->bottlenecks[0].limit == LIMIT_UNKNOWN);
     close_lab(lab);
 }
 
@@ -297,6 +359,7 @@ static void plain_mode_prints_the_whole_result_at_once(void **state)
     assert_non_null(strstr(text, "Closest guess: Bo"));
     assert_non_null(strstr(text, "set web maxThreads=4"));
     assert_non_null(strstr(text, "new limit"));
+    assert_non_null(strstr(text, "After a 10 s overload"));
     close_lab(lab);
 }
 
@@ -358,6 +421,7 @@ static void a_connection_limit_is_lifted_with_one_enter(void **state)
         assert_shows(lab, tr(language, "Utilization of connections", "부하별 커넥션 수 사용률"));
         assert_shows(lab, "30%"); /* The first run is below what the status bar would list. */
         assert_shows(lab, tr(language, "unlimited on chat", "unlimited"));
+        assert_hides(lab, tr(language, "more tests", "추가 테스트")); /* None would add anything. */
         assert_fits_all_sizes(lab);
         type(lab, "i");
         assert_shows(lab, "maxConnections=unlimited");
@@ -391,38 +455,65 @@ static void only_connection_limits_are_lifted_and_none_is_lowered(void **state)
     assert_false(raise_connection_limits(&changes));
 }
 
+/* Returns the provisional range of a search that has both bounds. */
+static const char *format_range(const struct lab *lab)
+{
+    static char text[64];
+    const struct finder *finder = finder_of(&lab->model);
+    const struct limit_range range = limit_range_of(result_of(lab), finder->shown_count);
+    assert_in_range(range.passed, 1, range.failed - 1);
+    text_printf(&TEXT(text), tr(lab->model.language, "limit: %s to %s", "잠정 한계: %s~%s"),
+                GROUPED(range.passed), GROUPED(range.failed));
+    return text;
+}
+
 /* One slice of work every quarter of a second simulates a very slow machine. */
 static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
 {
+    static const char *const stage_words[][LANGUAGES] = {
+        [LIMIT_DIAGNOSING] = {"Finding bottleneck", "병목 찾는 중"},
+        [LIMIT_VERIFYING] = {"Retesting", "재검증 중"}};
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, rooms);
         const struct finder *walk = finder_of(&lab->model);
-        bool activity_seen[LIMIT_MEASURING + 1] = {false};
+        bool activity_seen[LIMIT_MEASURING + 1] = {false}, stage_seen[LIMIT_DONE] = {false};
         type(lab, "m");
         press(lab, KEY_CODE_ENTER);
         while (!finder_has_result(walk)) {
             limit_work(walk->search, 200);
+            if (finder_has_result(walk))
+                break;
             lab->model.redraw = false;
             update_time(&lab->model, SECOND_NS / DRAWS_PER_SECOND);
             assert_true(lab->model.redraw);
             assert_true(walk->progress.done_ns <= walk->progress.planned_ns);
-            if (finder_is_diagnosing(walk))
-                break;
             if (finder_has_unseen_run(walk))
                 continue;
+            const enum limit_stage stage = result_of(lab)->stage;
+            if (stage != LIMIT_SEARCHING) {
+                if (!stage_seen[stage]) {
+                    assert_fits_all_sizes(lab);
+                    assert_shows(lab, format_range(lab));
+                    assert_shows(lab, stage_words[stage][language]);
+                }
+                stage_seen[stage] = true;
+                continue;
+            }
             if (!activity_seen[walk->progress.activity])
                 assert_fits_all_sizes(lab);
             activity_seen[walk->progress.activity] = true;
             if (walk->shown_count == 1)
-                assert_shows(lab, tr(language, "is at least 30.", "한계는 30 이상입니다."));
+                assert_shows(lab,
+                             tr(language, "Provisional limit: at least 30", "잠정 한계: 30 이상"));
             if (walk->shown_count == 1 && walk->progress.activity == LIMIT_CONNECTING)
                 assert_shows(lab, tr(language, " connected", "명 접속"));
             if (walk->shown_count && !finder_selected_run(walk)->has_passed)
-                assert_shows(lab, tr(language, "The limit is between", " 미만입니다."));
+                assert_shows(lab, format_range(lab));
         }
         assert_true(activity_seen[LIMIT_CONNECTING] && activity_seen[LIMIT_WARMING_UP] &&
                     activity_seen[LIMIT_MEASURING]);
+        assert_true(stage_seen[LIMIT_DIAGNOSING] && stage_seen[LIMIT_VERIFYING]);
         close_lab(lab);
     }
 }
@@ -470,6 +561,9 @@ int main(void)
         cmocka_unit_test(an_edited_goal_is_searched_again),
         cmocka_unit_test(runs_appear_one_by_one_and_the_closest_guess_is_named),
         cmocka_unit_test(a_fix_changes_the_system_only_when_it_is_kept),
+        cmocka_unit_test(recovery_and_the_next_bottleneck_wait_for_their_key),
+        cmocka_unit_test(the_recovery_moves_below_a_banner_that_is_too_narrow),
+        cmocka_unit_test(more_tests_do_not_reveal_the_next_guess),
         cmocka_unit_test(guesses_come_from_the_chat),
         cmocka_unit_test(escape_returns_to_the_unchanged_world),
         cmocka_unit_test(tab_completes_the_command),
