@@ -57,7 +57,7 @@ label_tests(serve IN lab/tools/serve NAMED "external_.*")
 label_tests(lua IN lab/lua)
 label_tests(analysis IN lab/tools/limit lab/tools/spof lab/tools/sweep NAMED app_twins spof_pairs)
 label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_menu menu_rows)
-label_tests(smoke NAMED import test_serve sweep "incident_01-.*")
+label_tests(smoke NAMED import test_serve sweep limit_progress "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
