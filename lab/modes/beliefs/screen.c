@@ -353,7 +353,7 @@ static void beliefs_copy_link(struct model *model)
 {
     char address[LINE_BYTES] = "";
     belief_append_address(&TEXT(address), beliefs_get_shown(model));
-    share_text_link(model, beliefs_title.in[model->language], address);
+    share_text_link(model, beliefs_title.in[model->language], address + strlen("#"));
 }
 
 static const struct action beliefs_verdict_keys[] = {

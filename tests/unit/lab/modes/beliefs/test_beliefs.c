@@ -113,6 +113,61 @@ static void home_resumes_after_a_restart_and_the_end_leads_to_the_path(void **st
     kill_lab(lab);
 }
 
+static void the_arrows_keep_each_beliefs_own_guess(void **unused)
+{
+    (void)unused;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct beliefs *list = beliefs_get_list(&lab->model);
+    location_go(&lab->model, "#list=beliefs");
+    assert_shows(lab, "Guess whether each belief is true.");
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "14 of 14");
+    submit_guess(lab, (const char[]){(char)('1' + list->items[13].verdict - BELIEF_TRUE), 0});
+    assert_shows(lab, "See all verdicts");
+
+    /* A choice that was not submitted does not follow the learner to another belief. */
+    press(lab, KEY_CODE_LEFT);
+    type(lab, "1");
+    assert_shows(lab, "See the verdict");
+    press(lab, KEY_CODE_LEFT);
+    assert_shows(lab, "12 of 14");
+    assert_hides(lab, "See the verdict");
+    submit_guess(lab, "1");
+    assert_shows(lab, "Next belief");
+    type(lab, "y");
+    assert_contains(host.copied, "outage '#list=beliefs&step=header&v=");
+    press(lab, KEY_CODE_ESCAPE);
+
+    /* The list names the verdict instead of the guess, and selects the first open belief. */
+    for (int i = 0; i < 3; i++)
+        press(lab, KEY_CODE_RIGHT);
+    type(lab, "R");
+    assert_shows(lab, "You have guessed 2 of 14, and got 1 right.");
+    assert_int_equal(beliefs_get_round(&lab->model)->index, 0);
+    page_resize(lab, 120, 40);
+    assert_contains(page_row(lab, page_find(lab, "HTTP/1.1 reuses").row), "False");
+    close_lab(lab);
+}
+
+static void a_run_shows_only_the_rows_that_its_belief_compares(void **unused)
+{
+    (void)unused;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct explore *explore = explore_get_state(&lab->model);
+    location_go(&lab->model, "#list=beliefs&step=blocking");
+    submit_guess(lab, "1");
+    type(lab, "w");
+
+    const int tab = explore->position.tab;
+    const struct experiment_control *control = &explore->experiment->controls[tab];
+    assert_true(control->value_count > 2);
+    for (int i = 0; i < control->value_count; i++)
+        assert_int_equal(bitset_contains(explore->hidden.values[tab], i),
+                         !word_listed(control->values[i].name, "tomcat webflux"));
+    close_lab(lab);
+}
+
 static void a_finger_can_guess_and_watch(void **unused)
 {
     (void)unused;
@@ -211,6 +266,8 @@ int main(void)
         cmocka_unit_test(a_verdict_waits_for_a_guess_and_for_its_figures),
         cmocka_unit_test(escape_and_back_return_from_the_run),
         WITH_FOLDER(home_resumes_after_a_restart_and_the_end_leads_to_the_path),
+        cmocka_unit_test(the_arrows_keep_each_beliefs_own_guess),
+        cmocka_unit_test(a_run_shows_only_the_rows_that_its_belief_compares),
         cmocka_unit_test(a_finger_can_guess_and_watch),
         WITH_FOLDER(a_link_opens_a_belief_in_plain_mode),
         WITH_FOLDER(a_meeting_keeps_its_own_guesses_and_records_the_verdicts),
