@@ -55,77 +55,57 @@ static bool is_light(const struct vt_cell *cell)
     return cell->background == LIGHT_BACKGROUND;
 }
 
-static void check_no_option(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->screen_text);
-    assert_true(vt_is_on_alternate_screen(vt));
-    assert_true(vt_reports_mouse(vt));
-    assert_true(has_cell(vt, is_symbol));
-    assert_false(has_cell(vt, is_light));
-}
+enum effect { KOREAN = 1, LIGHT = 2, ASCII = 4, NO_MOUSE = 8, PLAIN = 16 };
 
-static void check_korean(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->korean_text);
-    assert_false(vt_has(vt, command->screen_text));
-}
-
-static void check_light(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->screen_text);
-    assert_true(has_cell(vt, is_light));
-}
-
-static void check_plain(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->plain_text);
-    assert_false(vt_is_on_alternate_screen(vt));
-}
-
-static void check_ascii(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->screen_text);
-    assert_false(has_cell(vt, is_symbol));
-}
-
-static void check_no_mouse(struct vt *vt, const struct screen_command *command)
-{
-    vt_wait_for(vt, command->screen_text);
-    assert_false(vt_reports_mouse(vt));
-}
-
-/* The first row shows that the others do not pass by default. */
-static const struct global_option {
+struct global_option {
     const char *words[3];
-    void (*check)(struct vt *vt, const struct screen_command *command);
-} options[] = {
-    {{NULL}, check_no_option},           {{"--lang", "ko"}, check_korean},
-    {{"--theme", "light"}, check_light}, {{"--plain"}, check_plain},
-    {{"--ascii"}, check_ascii},          {{"--no-mouse"}, check_no_mouse},
+    enum effect effect;
 };
 
-static void try_option(const struct screen_command *command, const struct global_option *option,
-                       bool is_before)
+static const struct global_option no_option = {{NULL}, 0}, plain_option = {{"--plain"}, PLAIN};
+static const struct global_option screen_options[] = {{{"--lang", "ko"}, KOREAN},
+                                                      {{"--theme", "light"}, LIGHT},
+                                                      {{"--ascii"}, ASCII},
+                                                      {{"--no-mouse"}, NO_MOUSE}};
+
+/* Every other effect must be absent, so that none passes by default or through another option. */
+static void check_effects(struct vt *vt, const struct screen_command *command, unsigned effects)
 {
-    const char *const *first = is_before ? option->words : command->words;
-    const char *const *second = is_before ? command->words : option->words;
+    if (effects & PLAIN) {
+        vt_wait_for(vt, command->plain_text);
+        assert_false(vt_is_on_alternate_screen(vt));
+        return;
+    }
+
+    vt_wait_for(vt, effects & KOREAN ? command->korean_text : command->screen_text);
+    assert_true(vt_is_on_alternate_screen(vt));
+    assert_int_equal(vt_has(vt, command->screen_text), !(effects & KOREAN));
+    assert_int_equal(!has_cell(vt, is_light), !(effects & LIGHT));
+    assert_int_equal(has_cell(vt, is_symbol), !(effects & ASCII));
+    assert_int_equal(vt_reports_mouse(vt), !(effects & NO_MOUSE));
+}
+
+static void try_options(const struct global_option *before, const struct screen_command *command,
+                        const struct global_option *after)
+{
+    const char *const *parts[] = {before->words, command->words, after->words};
+    const unsigned effects = before->effect | after->effect;
     const char *arguments[2 * COMMAND_WORDS_MAX] = {NULL};
     unsigned count = 0;
-    while (*first)
-        arguments[count++] = *first++;
-    while (*second)
-        arguments[count++] = *second++;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        for (const char *const *word = parts[i]; *word; word++)
+            arguments[count++] = *word;
     for (unsigned i = 0; i < count; i++)
         print_message("%s%s", arguments[i], i + 1 < count ? " " : "\n");
 
     /* Plain text must not scroll out of view before it is looked for. */
-    const int rows = option->check == check_plain ? 200 : 40;
+    const int rows = effects & PLAIN ? 200 : 40;
     const char *environment[] = {"LANG=en_US.UTF-8", "LC_ALL", "COLORFGBG=15;0", NULL};
     struct vt *vt = vt_start(OUTAGE_PROGRAM, &(struct vt_options){.rows = rows,
                                                                   .columns = 120,
                                                                   .arguments = arguments,
                                                                   .environment = environment});
-    option->check(vt, command);
+    check_effects(vt, command, effects);
     vt_signal(vt, SIGKILL);
     vt_stop(vt);
 }
@@ -141,11 +121,12 @@ static void each_option_works_in_both_positions(void **state)
     snprintf(proxy_target, sizeof proxy_target, "db=127.0.0.1:%u", ntohs(address.sin_port));
 
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-        for (size_t k = 0; k < sizeof options / sizeof *options; k++) {
-            try_option(&commands[i], &options[k], true);
-            if (commands[i].words[0] && options[k].words[0])
-                try_option(&commands[i], &options[k], false);
-        }
+        const size_t count = sizeof screen_options / sizeof *screen_options;
+        try_options(&no_option, &commands[i], &no_option);
+        try_options(&plain_option, &commands[i], &no_option);
+        try_options(&no_option, &commands[i], &plain_option);
+        for (size_t k = 0; k < count; k++)
+            try_options(&screen_options[k], &commands[i], &screen_options[(k + 1) % count]);
     }
     close(listener);
 }
@@ -153,8 +134,8 @@ static void each_option_works_in_both_positions(void **state)
 static void an_option_keeps_its_abbreviations(void **state)
 {
     (void)state;
-    try_option(&commands[2], &(struct global_option){{"--as"}, check_ascii}, false);
-    try_option(&commands[3], &(struct global_option){{"--p"}, check_plain}, false);
+    try_options(&no_option, &commands[2], &(struct global_option){{"--as"}, ASCII});
+    try_options(&no_option, &commands[3], &(struct global_option){{"--p"}, PLAIN});
 }
 
 static void the_table_has_every_subcommand_that_opens_a_screen(void **state)
