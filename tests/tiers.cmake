@@ -57,24 +57,24 @@ label_tests(serve IN lab/tools/serve NAMED "external_.*")
 label_tests(lua IN lab/lua)
 label_tests(analysis IN lab/tools/limit lab/tools/spof lab/tools/sweep NAMED app_twins spof_pairs)
 label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_menu menu_rows)
-label_tests(smoke NAMED import test_serve sweep limit_progress "incident_01-.*")
+label_tests(smoke NAMED import test_serve sweep capacity_limits limit_progress "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
             doubled_blanks nothing_cut "(explore|map|level)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
-            live_servers redis_pictures progress_lab search search_own search_results symptoms links long_work large_files user_mistakes world_comments
+            live_servers redis_pictures progress_lab search search_own symptoms links long_work large_files user_mistakes world_comments
             topic_stories live_layout screen_chrome resume_all
             level_variations questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
 
 # These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
-label_tests(costly NAMED "^experiment_.*" answers_page measured_page beliefs belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
+label_tests(costly NAMED "^experiment_.*" answers_page measured_page belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
 label_tests(costly NAMED link_notices released "released_(lessons?|pictures|map_questions|scripts)" earlier_scripts command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks
-            chrome embed file_editor leaving home_stages)
+            chrome embed file_editor)
 label_tests(costly NAMED "meeting(_(answers|explore|kept|live|numbers|questions|rounds|summary|topics))?" share_text app_design design_menus
             level_designs incident_check diagnosis_screen "oncall(_closed)?" app_on_call on_call_group "verdicts(_incidents)?")
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps

@@ -1,6 +1,7 @@
 /* Checks what a level shows about its tests: their figures, scales and traffic. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/main_path_fixture.h"
+#include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/view/live_panel.h"
 #include "lab/modes/brief/bands.h"
@@ -108,11 +109,43 @@ static void enter_does_not_repeat_a_design_that_has_just_failed(void **state)
     close_lab(lab);
 }
 
+static void assert_row_has(struct lab *lab, const char *label, const char *text)
+{
+    const char *row = page_row(lab, page_find(lab, label).row);
+    if (!strstr(row, text))
+        fail_msg("`%s` is not in `%s`", text, row);
+}
+
+/* A second server without Pub/Sub restarts well, but fails the tests of the earlier levels. */
+static void an_earlier_levels_failure_gets_its_own_row(void **state)
+{
+    (void)state;
+    struct lab *lab =
+        run_link("#grow-a-chat&level=3&changes=sockets,threads,aof,autostart,twin,fetch");
+    assert_shows(lab, "✓ Rolling restart");
+    assert_shows(lab, "× Level 1: 1,000 users arrive");
+    assert_shows(lab, "Other earlier tests");
+    assert_row_has(lab, "All 1,000 users connect", "✓ All");
+    assert_row_has(lab, "No message is missed", "× No");
+
+    page_resize(lab, 80, 24);
+    assert_shows(lab, "Test 2 of 3: Level 1: 1,000 users arrive");
+    assert_shows(lab, "✓ [×] ○");
+
+    page_resize(lab, 40, 42);
+    page_click_on(lab, "Level 1: 1,000");
+    page_click_on(lab, "✓ Rolling restart");
+    assert_int_equal(attempt_get_test(&design_of(&lab->model)->attempt)->level, 3);
+    assert_shows(lab, "0 undelivered");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(tests_keep_their_own_previous_figures_and_their_scale),
         cmocka_unit_test(dots_follow_the_users_and_the_cause_leads_to_its_level),
-        cmocka_unit_test(enter_does_not_repeat_a_design_that_has_just_failed)};
+        cmocka_unit_test(enter_does_not_repeat_a_design_that_has_just_failed),
+        cmocka_unit_test(an_earlier_levels_failure_gets_its_own_row)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

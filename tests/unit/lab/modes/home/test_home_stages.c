@@ -3,6 +3,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/course/path/path_position.h"
+#include "lab/course/path/path_stages.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/home/lists.h"
 
@@ -232,6 +233,98 @@ static void only_a_hinted_change_marks_a_pass(void **state)
     place_remove(&place);
 }
 
+static void a_tap_on_a_stage_selects_its_first_unfinished_step(void **state)
+{
+    (void)state;
+    struct where place = copy_released_progress();
+    struct lab *lab = start_program(&place);
+    const struct home *home = home_of(&lab->model);
+    page_resize(lab, 120, 50);
+    page_click_on(lab, "Topics ●");
+    assert_int_equal(home->cursor, path_list_topics(&lab->model)->topics[4].steps[0]);
+    page_click_on(lab, "System design ●");
+    assert_int_equal(home->cursor, path_make_step(PATH_BRIEF, 4));
+    page_click_on(lab, "On call ●");
+    assert_shows(lab, "incident 2 of 6");
+
+    /* Esc leaves a stage for the row of stages, and a finished topic for its takeaways. */
+    press_keys(lab, KEYS_ESCAPE);
+    assert_int_equal(home->cursor, HOME_PATH);
+    const struct path_topic *topic = &path_list_topics(&lab->model)->topics[2];
+    press_keys(lab, "jjj");
+    press(lab, KEY_CODE_RIGHT);
+    assert_int_equal(home->cursor, topic->steps[topic->required_count]);
+    press_keys(lab, KEYS_ESCAPE);
+    assert_int_equal(home->cursor, topic->takeaways);
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void mark_topic_step_done(struct lab *lab, uint32_t step)
+{
+    const struct path_item *item = path_get_item(&lab->model, step);
+    if (path_get_kind(step) == PATH_TOUR)
+        path_mark_seen(&lab->model, PATH_TOUR, item->experiment,
+                       (int)(item->tour - item->experiment->tours));
+    else
+        path_mark_seen(&lab->model, PATH_ANSWER, item->experiment, item->question);
+}
+
+static void the_path_leads_through_topics_levels_and_incidents(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct model *model = &lab->model;
+    const struct path_stage_steps topics = path_list_stage(model, PATH_STAGE_TOPICS);
+    const struct path_stage_steps incidents = path_list_stage(model, PATH_STAGE_ON_CALL);
+    const struct path_topic *first = path_list_topics(model)->topics;
+
+    /* A learner who starts with the second topic gets the first one last. */
+    uint32_t step = first[1].steps[0];
+    for (int i = 1; i <= topics.count; i++) {
+        const struct path_topic *topic = &first[i % topics.count];
+        for (int k = 0; k < topic->required_count; k++, step = path_find_next(model, step)) {
+            assert_int_equal(step, topic->steps[k]);
+            mark_topic_step_done(lab, step);
+        }
+        assert_int_equal(step, topic->takeaways);
+        assert_int_equal(path_count_stage_done(model, PATH_STAGE_TOPICS), i);
+        step = path_find_next(model, step);
+    }
+    assert_int_equal(step, PATH_BRIEF_STEP);
+
+    /* An incident skips those that have been passed, and never leads back to an earlier one. */
+    home_mark_drill_passed(model, incidents.steps[2] % PATH_KIND_STEPS, false);
+    assert_int_equal(path_find_next(model, step), incidents.steps[0]);
+    assert_int_equal(path_find_next(model, incidents.steps[0]), incidents.steps[1]);
+    assert_int_equal(path_find_next(model, incidents.steps[1]), incidents.steps[3]);
+    assert_int_equal(path_find_next(model, incidents.steps[incidents.count - 1]), PATH_BRIEF_STEP);
+
+    /* The last optional step returns to the rest of its own topic. */
+    const uint32_t last = first->steps[first->step_count - 1];
+    assert_int_equal(path_find_next(model, last), first->steps[first->required_count]);
+    close_lab(lab);
+}
+
+static void an_answer_keeps_the_stop_of_the_tour_behind_it(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    press_keys(lab, KEYS_ENTER);
+    assert_shows(lab, "step 2 of 5");
+    press_keys(lab, KEYS_ESCAPE "]");
+    kill_program(lab);
+
+    lab = start_program(&place);
+    press_keys(lab, KEYS_ENTER);
+    assert_true(tradeoffs_is_open(explore_get_state(&lab->model)));
+    tradeoffs_close(&lab->model);
+    assert_shows(lab, "step 2 of 5");
+    kill_program(lab);
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -244,6 +337,9 @@ int main(void)
         cmocka_unit_test(an_answer_keeps_the_learners_numbers),
         cmocka_unit_test(a_position_that_no_longer_fits_opens_its_step),
         cmocka_unit_test(only_a_hinted_change_marks_a_pass),
+        cmocka_unit_test(a_tap_on_a_stage_selects_its_first_unfinished_step),
+        cmocka_unit_test(the_path_leads_through_topics_levels_and_incidents),
+        cmocka_unit_test(an_answer_keeps_the_stop_of_the_tour_behind_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -226,6 +226,32 @@ static void notes_become_a_meeting_of_their_questions(void **state)
     }
 }
 
+static void a_question_can_be_removed_or_sent_to_the_discussion(void **state)
+{
+    (void)state;
+    struct lab *lab = open_planner(LANGUAGE_EN);
+    const struct planner_draft *draft = planner_draft_of(&lab->model);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    paste(lab, LOSS_QUESTION "\n" SPOF_QUESTION "\n" HEADER_QUESTION);
+    type(lab, "e");
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "removed");
+
+    /* The list opens on the host's last choice. */
+    type(lab, "e");
+    assert_int_equal(draft->selected_row, draft->questions[0].candidates.count + 1);
+    press(lab, KEY_CODE_ESCAPE);
+    submit_words(lab, "2e0");
+    assert_shows(lab, "To discuss: 1 that you chose");
+    press(lab, KEY_CODE_ENTER);
+
+    assert_false(agenda_mentions(plan, LOSS_QUESTION));
+    assert_string_equal(plan->discussions.items[0].question, SPOF_QUESTION);
+    assert_string_equal(plan->answers[0][0].question, HEADER_QUESTION);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -235,6 +261,7 @@ int main(void)
         cmocka_unit_test(a_full_meeting_asks_nothing_and_keeps_every_question),
         cmocka_unit_test(taps_give_a_question_the_time_of_another),
         cmocka_unit_test(questions_beyond_the_agenda_share_its_discussions),
-        cmocka_unit_test(notes_become_a_meeting_of_their_questions)};
+        cmocka_unit_test(notes_become_a_meeting_of_their_questions),
+        cmocka_unit_test(a_question_can_be_removed_or_sent_to_the_discussion)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

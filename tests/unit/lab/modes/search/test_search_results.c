@@ -222,6 +222,22 @@ static void the_typed_results_take_keys_and_clicks(void **state)
     assert_true(explore_is_shown(&lab->model));
 }
 
+static void an_emptied_or_fruitless_query_shows_no_old_results(void **state)
+{
+    struct lab *lab = go_home(state, 80, 24);
+    type_and_wait(lab, "/replica backup");
+    assert_shows(lab, "Is a replica a backup?");
+    field_clear(&lab->model.field);
+    page_wait(lab, FRAME_NS);
+    assert_hides(lab, "Is a replica a backup?");
+
+    type_and_wait(lab, "zzqxj");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "No results.");
+    assert_ptr_equal(lab->model.asking, FIELD_SEARCH);
+    press(lab, KEY_CODE_ESCAPE);
+}
+
 static int open_shared_lab(void **state)
 {
     *state = open_lab(LANGUAGE_EN);
@@ -247,6 +263,7 @@ int main(void)
         cmocka_unit_test(results_follow_the_typed_text),
         cmocka_unit_test(the_typed_results_take_keys_and_clicks),
         cmocka_unit_test(help_prints_a_preview_without_hidden_figures),
+        cmocka_unit_test(an_emptied_or_fruitless_query_shows_no_old_results),
     };
     return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
 }

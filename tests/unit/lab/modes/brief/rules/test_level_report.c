@@ -55,6 +55,17 @@ static void one_run_can_have_two_causes(void **state)
     brief_report_free(report);
 }
 
+/* Level 3 also runs the earlier levels' tests. test_level_variations tries every level and change.
+ */
+static void a_solution_without_one_of_its_changes_fails_with_a_cause(void **state)
+{
+    (void)state;
+    const uint64_t solution = levels_get_reference(brief, 3);
+    for (uint32_t change = 0; change < brief->levels->change_count; change++)
+        if (solution & levels_get(brief, 3)->offered & levels_bit(change))
+            assert_true(check_design_causes(3, levels_toggle(brief, solution, change)) > 0);
+}
+
 static const char *write_review(uint32_t level, const char *names)
 {
     static char review[4096];
@@ -88,9 +99,11 @@ static void level_6_accepts_the_queue_alert(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_failed_goal_names_its_component),
-                                       cmocka_unit_test(one_run_can_have_two_causes),
-                                       cmocka_unit_test(a_review_is_about_this_design),
-                                       cmocka_unit_test(level_6_accepts_the_queue_alert)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_failed_goal_names_its_component),
+        cmocka_unit_test(one_run_can_have_two_causes),
+        cmocka_unit_test(a_solution_without_one_of_its_changes_fails_with_a_cause),
+        cmocka_unit_test(a_review_is_about_this_design),
+        cmocka_unit_test(level_6_accepts_the_queue_alert)};
     return cmocka_run_group_tests(tests, open_chat, close_chat);
 }

@@ -2,27 +2,6 @@
 #include "lab/modes/explore/tradeoffs/json.h"
 #include "tests/unit/fixtures/tiny_answer.h"
 
-/* The result has no quotes and a space after each name, which keeps the expectations readable. */
-static const char *format_json(bool has_scripts)
-{
-    char *output = NULL;
-    size_t bytes = 0;
-    struct json json = {.file = open_memstream(&output, &bytes)};
-    struct text text = TEXT_CLEARED(tiny.text);
-    explore_write_tradeoffs_json(&json, NULL, answer_make_report(), has_scripts);
-    assert_int_equal(fclose(json.file), 0);
-    for (const char *at = output; *at; at++) {
-        if (*at != '"')
-            text_add_char(&text, *at);
-        if (*at == ':' && at[-1] == '"')
-            text_add_char(&text, ' ');
-    }
-
-    free(output);
-    assert_int_equal(json.depth, 0);
-    return tiny.text;
-}
-
 static const char *format_report(void (*append)(struct text *, const struct tradeoffs_report *))
 {
     append(&TEXT_CLEARED(tiny.text), answer_make_report());
@@ -142,7 +121,7 @@ static void json_has_every_part_of_the_table(void **state)
     answer_open(ANSWER_FIELDS ANSWER_FULL "tradeoffs definition \"A `disk` keeps data.\"\n");
     answer_fill();
     assert_text_has(
-        format_json(false),
+        answer_format_json(false),
         "{schema: outage.tradeoffs/1,experiment: tiny,question: Which disk?,answer: Use AOF. "
         "It acks 100.,"
         "conditions: Users online: 100 · RAM: 4 GiB · Interval: 10 s · One crash,changed: ,"
@@ -177,12 +156,12 @@ static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
     answer_set_cell(0, 0, 1)->known_probes = 0;
     answer_meet_conditions(answer_set_cell(1, 0, 2));
     answer_set_cell(2, 0, 3)->ended_early_ns = 3 * SECOND_NS;
-    assert_text_has(format_json(false), "columns: [{name: new,");
+    assert_text_has(answer_format_json(false), "columns: [{name: new,");
     assert_text_has(tiny.text, "changed: ,warning: ,recommended: null,");
     assert_text_has(tiny.text, "text: -,metric: orders.lost,value: null,");
     assert_text_has(tiny.text, "text: -,metric: orders.lost,value: 2,");
     assert_text_has(tiny.text, "reached: true,note: ,changes: disk=aof");
-    assert_text_has(format_json(true),
+    assert_text_has(answer_format_json(true),
                     "columns: [{name: lost,listed: true,label: Lost,metric: orders.lost},"
                     "{name: gone,listed: false,label: Gone,metric: orders.lost},"
                     "{name: new,listed: true,label: New,metric: orders.lost},{name: newer,");
@@ -211,7 +190,7 @@ static void json_keeps_an_unlisted_row_at_its_position(void **state)
     assert_hides(tiny.lab, "Gone");
 
     tiny.explore->tradeoffs.computes_unlisted = true;
-    const char *rest = format_json(true);
+    const char *rest = answer_format_json(true);
     const char *const parts[] = {"recommended: last",
                                  "{name: gone,",
                                  "{name: lost,",
@@ -235,7 +214,8 @@ static void json_has_the_trial_that_decided_a_capacity(void **state)
     struct experiment_result *tuned = answer_set_search(1, 2000, 2100, true);
     tuned->tuning.changes = bitset_of(1);
     tuned->capacity.passed.is_sampled = true;
-    assert_text_has(format_json(false), "value: 1000,cause: cpu,estimated: true,servers: null,");
+    assert_text_has(answer_format_json(false),
+                    "value: 1000,cause: cpu,estimated: true,servers: null,");
     assert_text_has(tiny.text, "value: 50,cause: cpu,estimated: false,servers: null,");
     assert_text_has(tiny.text,
                     "value: 1000,estimated: false,servers: 1,utilization_percent: {cpu: 50},best");
@@ -250,7 +230,7 @@ static void a_built_in_cell_has_an_address(void **state)
 {
     (void)state;
     tiny_open_link("#explore=shop,question=rate,rate=20/s&step=tradeoffs");
-    assert_text_has(format_json(false),
+    assert_text_has(answer_format_json(false),
                     "address: #explore=shop,question=rate,rate=20,log=on,c@1s&compare=log}");
     assert_string_equal(format_choices(), "  rate=20/s  Orders\n"
                                           "  i  Checklist\n"

@@ -113,6 +113,38 @@ static void the_picture_shows_only_what_commands_have_seen(void **state)
     drill_close(drill);
 }
 
+static void inspect_every_program(struct drill *drill)
+{
+    static const char *const hosts[] = {"web-1", "app-1", "redis-1", "db-1"};
+    static const char *const tools[] = {"ps aux", "df -h", "journalctl -n 1"};
+    for (size_t i = 0; i < sizeof hosts / sizeof *hosts; i++) {
+        for (size_t k = 0; k < sizeof tools / sizeof *tools; k++) {
+            char line[LINE_MAX_BYTES] = "";
+            text_printf(&TEXT(line), "ssh %s %s", hosts[i], tools[k]);
+            type_line(drill, line);
+        }
+    }
+}
+
+static void no_finding_outlives_its_cause(void **state)
+{
+    struct drill *drill = open_incident("site-down");
+    char picture[DRILL_TEXT_BYTES];
+    (void)state;
+    inspect_every_program(drill);
+    append_picture(&TEXT_CLEARED(picture), drill);
+    assert_non_null(strstr(picture, "[has errors]"));
+
+    type_variant(drill, "solution");
+    type_line(drill, "wait 60");
+    type_line(drill, "wait 30");
+    inspect_every_program(drill);
+    append_picture(&TEXT_CLEARED(picture), drill);
+    assert_non_null(strstr(
+        picture, "[all is well][no new errors][no new errors][no new errors][no new errors]"));
+    drill_close(drill);
+}
+
 static void reading_starts_no_clock_and_undo_skips_it(void **state)
 {
     struct drill *drill = open_incident("site-down");
@@ -218,6 +250,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(both_incidents_of_a_pair_open_alike),
         cmocka_unit_test(the_picture_shows_only_what_commands_have_seen),
+        cmocka_unit_test(no_finding_outlives_its_cause),
         cmocka_unit_test(reading_starts_no_clock_and_undo_skips_it),
         cmocka_unit_test(relief_fails_and_the_repair_after_it_passes),
         cmocka_unit_test(a_loss_fails_until_it_is_undone),
