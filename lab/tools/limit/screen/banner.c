@@ -117,6 +117,7 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
                                 : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
                             ratio < 1 ? 2 : ratio < 10, ratio));
     struct guess_verdict verdict = findings_verdict(frame, view->finder);
+    const char *shorter = NULL;
     bool shows_follow_up = false;
     if (finder_previous_result(view->finder)) {
         limit_append_summary(&TEXT(brief), finder_previous_result(view->finder), language);
@@ -126,6 +127,9 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
     } else {
         text_add(&TEXT(text), describe_follow_up(view));
         shows_follow_up = ui_paragraph_rows(area.columns, text) < area.rows;
+        if (*text && finder_offers_follow_up(view->finder))
+            shorter = tr(language, "Press " UI_YOU("t") " for more tests.",
+                         UI_YOU("t") "를 누르면 더 테스트합니다.");
     }
     const char *summary = growth_runs_out_soon(&result->forecast)
                               ? tr(language, "This load does not last.", "오래 버티지 못합니다.")
@@ -142,7 +146,7 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
     ui_text(view->canvas, line.row, column, 0, STYLE_STRONG,
             UI_FIT(line.column + line.columns - column, verdict.sentence,
                    verdict.sentence ? "" : summary));
-    limit_view_draw_paragraph(view, &area, STYLE_TEXT, text, NULL);
+    limit_view_draw_paragraph(view, &area, STYLE_TEXT, text, shorter);
     return shows_follow_up;
 }
 

@@ -254,6 +254,7 @@ static void the_recovery_moves_below_a_banner_that_is_too_narrow(void **state)
     assert_true(canvas_resize(&lab->canvas, 24, 80));
     update_size(&lab->model, 24, 80);
     assert_shows(lab, "After a 10 s overload");
+    assert_fits_all_sizes(lab);
     close_lab(lab);
 }
 
