@@ -95,6 +95,34 @@ static const char *describe_follow_up(const struct limit_view *view)
         view->frame, tr(language, "Without the mitigations: %s.", "대응책 제외 시: %s"), text);
 }
 
+/* Returns the same as describe_follow_up(), in a form that fits beside a number of six digits. */
+static const char *describe_follow_up_briefly(const struct limit_view *view)
+{
+    const struct limit_result *result = view->result;
+    const enum language language = view->language;
+    if (finder_offers_follow_up(view->finder))
+        return tr(language, "Press " UI_YOU("t") " for more tests.",
+                  UI_YOU("t") "를 누르면 더 테스트합니다.");
+    if (result->stage == LIMIT_TESTING_RECOVERY)
+        return frame_context_print(view->frame,
+                                   tr(language, "Testing recovery...\n%.1f s simulated",
+                                      "회복 테스트 중...\n시뮬레이션 %.1f초"),
+                                   (double)view->finder->progress.done_ns / (double)SECOND_NS);
+    if (!result->recovery_tested)
+        return describe_follow_up(view);
+    if (!result->recovers_at)
+        return tr(language, "It does not recover from an overload.",
+                  "과부하 후 회복되지 않습니다.");
+
+    const char *format =
+        tr(language, "An overload ends only at %s.", "과부하 후 %s까지 낮춰야 회복");
+    if (result->recovers_easily)
+        format = tr(language, "An overload ends at %s.", "과부하 후 %s까지 낮추면 회복");
+    return frame_context_print(view->frame, format,
+                               findings_format_short_load(view->frame, view->finder,
+                                                          limit_round_down(result->recovers_at)));
+}
+
 /* Returns whether the follow-up's text had room beside the number. */
 static bool draw_result_banner(const struct limit_view *view, struct rect area)
 {
@@ -117,7 +145,6 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
                                 : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
                             ratio < 1 ? 2 : ratio < 10, ratio));
     struct guess_verdict verdict = findings_verdict(frame, view->finder);
-    const char *shorter = NULL;
     bool shows_follow_up = false;
     if (finder_previous_result(view->finder)) {
         limit_append_summary(&TEXT(brief), finder_previous_result(view->finder), language);
@@ -126,10 +153,9 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
         findings_append_failure(&TEXT(text), frame, view->finder);
     } else {
         text_add(&TEXT(text), describe_follow_up(view));
+        if (ui_paragraph_rows(area.columns, text) >= area.rows)
+            text_add(&TEXT(text), describe_follow_up_briefly(view));
         shows_follow_up = ui_paragraph_rows(area.columns, text) < area.rows;
-        if (*text && finder_offers_follow_up(view->finder))
-            shorter = tr(language, "Press " UI_YOU("t") " for more tests.",
-                         UI_YOU("t") "를 누르면 더 테스트합니다.");
     }
     const char *summary = growth_runs_out_soon(&result->forecast)
                               ? tr(language, "This load does not last.", "오래 버티지 못합니다.")
@@ -146,7 +172,7 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
     ui_text(view->canvas, line.row, column, 0, STYLE_STRONG,
             UI_FIT(line.column + line.columns - column, verdict.sentence,
                    verdict.sentence ? "" : summary));
-    limit_view_draw_paragraph(view, &area, STYLE_TEXT, text, shorter);
+    limit_view_draw_paragraph(view, &area, STYLE_TEXT, text, NULL);
     return shows_follow_up;
 }
 

@@ -241,21 +241,25 @@ static void recovery_and_the_next_bottleneck_wait_for_their_key(void **state)
     }
 }
 
-static void the_recovery_moves_below_a_banner_that_is_too_narrow(void **state)
+static void the_recovery_fits_beside_a_large_limit(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     (void)state;
-    type(lab, "m");
-    limit_of(lab);
-    type(lab, "t");
-    finish_search(lab);
-    /* A real search for six digits takes many seconds, and only the number's width matters. */
-    ((struct limit_result *)result_of(lab))->limit = 123456;
-    assert_true(canvas_resize(&lab->canvas, 24, 80));
-    update_size(&lab->model, 24, 80);
-    assert_shows(lab, "After a 10 s overload");
-    assert_fits_all_sizes(lab);
-    close_lab(lab);
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_world(language, shop_world);
+        type(lab, "m");
+        limit_of(lab);
+        type(lab, "t");
+        finish_search(lab);
+
+        /* A real search for six digits takes many seconds, and only the widths matter here. */
+        struct limit_result *result = (struct limit_result *)result_of(lab);
+        result->limit = result->highest = 123456;
+        result->recovers_at = 98765;
+        assert_fits_all_sizes(lab);
+        assert_shows(lab, tr(language, "An overload ends", "낮추면 회복"));
+        assert_shows(lab, "98,700/s");
+        close_lab(lab);
+    }
 }
 
 static void more_tests_do_not_reveal_the_next_guess(void **state)
@@ -563,7 +567,7 @@ int main(void)
         cmocka_unit_test(runs_appear_one_by_one_and_the_closest_guess_is_named),
         cmocka_unit_test(a_fix_changes_the_system_only_when_it_is_kept),
         cmocka_unit_test(recovery_and_the_next_bottleneck_wait_for_their_key),
-        cmocka_unit_test(the_recovery_moves_below_a_banner_that_is_too_narrow),
+        cmocka_unit_test(the_recovery_fits_beside_a_large_limit),
         cmocka_unit_test(more_tests_do_not_reveal_the_next_guess),
         cmocka_unit_test(guesses_come_from_the_chat),
         cmocka_unit_test(escape_returns_to_the_unchanged_world),
