@@ -94,6 +94,7 @@ static bool run_mysql_show(struct console *console)
                  {"VARIABLES", "global_variables", ON_INNODB, NULL},
                  {"TABLES", "all tables", ON_INNODB, NULL},
                  {"DATABASES", "all databases", ON_INNODB, NULL},
+                 {"SCHEMAS", "all databases", ON_INNODB, NULL},
                  {"REPLICA STATUS", "replica status", ON_INNODB, NULL},
                  {"SLAVE STATUS", "slave status", ON_MARIADB, "SHOW REPLICA STATUS"},
                  {"REPLICAS", "replica hosts", ON_MYSQL, "SHOW SLAVE HOSTS"},
@@ -103,7 +104,7 @@ static bool run_mysql_show(struct console *console)
                  {"BINARY LOG STATUS", "binlog status", ON_MYSQL, "SHOW BINLOG STATUS"}};
     if (console_accept(console, "ENGINE INNODB STATUS"))
         return console_expect_end(console) && console_print_innodb_status(console);
-    if (console_is_one_of(console, "GLOBAL SESSION FULL"))
+    if (console_is_one_of(console, "GLOBAL SESSION LOCAL FULL"))
         console_next(console);
     for (size_t i = 0; i < sizeof shows / sizeof shows[0]; i++) {
         if (!console_accept(console, shows[i].words))
@@ -113,7 +114,7 @@ static bool run_mysql_show(struct console *console)
             console_print_note(console, "1064 (42000)", "use", shows[i].alternative);
         return succeeded;
     }
-    return console_fail_syntax(console);
+    return console_fail_show(console);
 }
 
 static bool run_postgres_show(struct console *console)
@@ -248,10 +249,7 @@ static bool statement_run(struct console *console)
     token_text(&console->token, word, sizeof word);
     if (console_is_one_of(console, "BEGIN LOCK") || console_accept(console, "START TRANSACTION"))
         return console_fail_unsupported(console, ERROR_SQL_NO_TRANSACTION, word);
-    if (console_is_one_of(console, "DROP RESET STOP") ||
-        (console_is(console, "ALTER") && !console->mysql))
-        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, word);
-    return console_fail_syntax(console);
+    return console_fail_statement(console);
 }
 
 /* Reconstructs the line as it was typed. The command parser has removed double quotes. Quotes

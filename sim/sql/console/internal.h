@@ -82,9 +82,15 @@ bool console_parse_qualified_name(struct console *console, char name[CONSOLE_NAM
  * position in the line, or NULL. */
 bool console_fail(struct console *console, const char *at, const char *postgres, const char *mysql,
                   const char *a, const char *b);
-bool console_fail_syntax(struct console *console);
+bool console_fail_invalid(struct console *console); /* Prints the server's syntax error. */
 bool console_fail_unsupported(struct console *console, const struct error_code *id,
                               const char *word);
+
+/* unsupported.c. These report an unexpected token as a syntax error or as not simulated: at the
+ * start of a statement, after MySQL's SHOW, and anywhere else. */
+bool console_fail_statement(struct console *console);
+bool console_fail_show(struct console *console);
+bool console_fail_syntax(struct console *console);
 
 /* --- values ----------------------------------------------------------------------------------- */
 

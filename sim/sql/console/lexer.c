@@ -51,14 +51,22 @@ static struct token token_at(const struct console *console, const char *at)
     return token;
 }
 
+static const char *skip_blanks_and_comments(const struct console *console, const char *at)
+{
+    at += strspn(at, " \t\r\n");
+    while (strncmp(at, "/*", 2) == 0 && strstr(at + 2, "*/") != NULL) {
+        at = strstr(at + 2, "*/") + 2;
+        at += strspn(at, " \t\r\n");
+    }
+    if (strncmp(at, "--", 2) == 0 || (*at == '#' && console->mysql))
+        return at + strlen(at);
+    return at;
+}
+
 void console_next(struct console *console)
 {
-    const char *at = console->token.at + console->token.bytes;
-    console->previous_end = at;
-    at += strspn(at, " \t\r\n");
-    if (strncmp(at, "--", 2) == 0)
-        at += strlen(at);
-    console->token = token_at(console, at);
+    console->previous_end = console->token.at + console->token.bytes;
+    console->token = token_at(console, skip_blanks_and_comments(console, console->previous_end));
 }
 
 bool console_is(const struct console *console, const char *word)
@@ -200,23 +208,13 @@ bool console_fail_unsupported(struct console *console, const struct error_code *
                      component_at(console->world, console->id)->name);
 }
 
-bool console_fail_syntax(struct console *console)
+bool console_fail_invalid(struct console *console)
 {
-    /* These keywords probably indicate valid SQL, so they are reported as not simulated instead
-     * of as a syntax error. */
-    static const char unsupported_keywords[] =
-        "ANALYZE BETWEEN BINARY CALL CASE CHANGE COLUMNS COMMIT COPY CREATE DATABASES DELETE "
-        "DESCRIBE DISTINCT ENGINE GRANTS INDEX WARNINGS "
-        "EXCEPT EXISTS EXPLAIN FILTER FLUSH FOR GRANT HAVING INNER INSERT JOIN LEFT OFFSET OVER "
-        "PURGE REINDEX RIGHT ROLLBACK SELECT START TRUNCATE UNION UPDATE USE VACUUM WITH";
     char near[NEAR_BYTES + 1];
     struct token word = console->token;
-    bool is_unsupported = console_is_one_of(console, unsupported_keywords);
     word.type = TOKEN_SYMBOL;
-    word.bytes = console->mysql && !is_unsupported ? strlen(word.at) : word.bytes;
-    token_text(&word, near, is_unsupported ? CONSOLE_NAME_BYTES : sizeof near);
-    if (is_unsupported)
-        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, near);
+    word.bytes = console->mysql ? strlen(word.at) : word.bytes;
+    token_text(&word, near, sizeof near);
     return console_fail(console, console->token.at,
                         console->token.type == TOKEN_END ? "syntax error at end of input"
                         : console->token.type == TOKEN_UNTERMINATED

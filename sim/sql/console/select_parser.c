@@ -9,6 +9,16 @@ static const char reserved[] =
     "GROUP HAVING ILIKE IN INNER IS JOIN LEFT LIKE LIMIT NOT OFFSET OR "
     "ORDER OVER RIGHT SELECT UNION WHERE";
 
+/* The real servers have these functions, so "does not exist" would be wrong. */
+static const char unsupported_functions[] =
+    "abs age avg cast ceil char_length coalesce concat concat_ws convert curdate current_date "
+    "current_database current_user curtime database date date_add date_format date_sub date_trunc "
+    "datediff extract floor format from_unixtime greatest group_concat hour if ifnull "
+    "last_insert_id least length lower minute mod nullif pg_database_size pg_relation_size "
+    "pg_size_pretty pg_sleep pg_switch_wal pg_total_relation_size rand random replace round schema "
+    "sleep string_agg substr substring substring_index sysdate time_to_sec timediff to_char trim "
+    "unix_timestamp upper user utc_timestamp uuid";
+
 enum level { LEVEL_OR, LEVEL_AND, LEVEL_COMPARE, LEVEL_SUM, LEVEL_UNARY };
 
 static const struct sql_operator {
@@ -86,9 +96,6 @@ static uint8_t parse_aggregate_call(struct query *query, enum node_type type)
 static uint8_t parse_function_call(struct query *query, const char *name, const char *at)
 {
     static const char *const aggregates[] = {"count", "min", "max", "sum"};
-    static const char unsupported_functions[] =
-        "avg coalesce concat database date_trunc length lower pg_database_size "
-        "pg_sleep pg_switch_wal round sleep substr substring upper";
     struct console *console = query->console;
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
@@ -99,17 +106,21 @@ static uint8_t parse_function_call(struct query *query, const char *name, const 
         !console_accept(console, "SECOND ,"))
         return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
                                         "TIMESTAMPDIFF(UNIT <> SECOND)");
+    const struct function *function = console_find_function(console, name);
+    if (function == NULL && console_is_listed(name, unsupported_functions))
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
     while (!console->failed && !console_is(console, ")") &&
            (count == 0 || console_expect(console, ",")))
         arguments[count++ != 0] = query_parse_expression(query);
     console_expect(console, ")");
-    const struct function *function = console_find_function(console, name);
-    if (function == NULL && console_is_listed(name, unsupported_functions))
-        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
+    if (console->mysql && function == NULL)
+        return console_fail(console, at, "", "1305 (42000): FUNCTION {1}.{0} does not exist", name,
+                            console_app_name(console));
     if (function == NULL || count < function->min_arguments || count > function->max_arguments)
         return console_fail(console, at, "function {0}({1}) does not exist",
-                            "1305 (42000): FUNCTION app.{0} does not exist", name,
-                            count == 0 ? "" : "unknown");
+                            "1582 (42000): Incorrect parameter count in the call to native "
+                            "function '{0}'",
+                            name, count == 0 ? "" : "unknown");
     if (function->has_side_effects && query->side_effect_count == CONSOLE_MAX_SIDE_EFFECTS)
         return fail_query_too_long(query);
     uint8_t node = query_add_node(query, NODE_CALL, arguments[0], arguments[1]);
@@ -264,8 +275,11 @@ static bool parse_output_column(struct query *query)
 {
     struct console *console = query->console;
     struct token heading = {TOKEN_SYMBOL, console->token.at, 0};
-    if (console_accept(console, "*"))
+    if (console_accept(console, "*")) {
+        if (console->token.type == TOKEN_WORD && !console_is_one_of(console, reserved))
+            return console_fail_syntax(console);
         return query_add_all_columns(query);
+    }
     struct output *output = output_add(query, &query->columns, query_parse_expression(query));
     if (output == NULL)
         return false;
@@ -327,6 +341,9 @@ static bool parse_from_clause(struct query *query)
     struct console *console = query->console;
     char name[CONSOLE_NAME_BYTES], alias[CONSOLE_NAME_BYTES];
     const char *at = console->token.at;
+    const bool is_system_table = console_is_one_of(
+        console, console->mysql ? "DUAL information_schema mysql performance_schema sys"
+                                : "information_schema pg_catalog");
     if (console_accept(console, "(") || !console_parse_qualified_name(console, name))
         return console_fail_syntax(console);
     if (console_accept(console, "AS") ||
@@ -336,6 +353,8 @@ static bool parse_from_clause(struct query *query)
         return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
                                         console_is(console, ",") ? "JOIN" : "FROM f()");
     query->view = console_find_view(console, name);
+    if (query->view == NULL && is_system_table)
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
     return query->view != NULL || query_from_table(query, name, at);
 }
 

@@ -228,6 +228,85 @@ static void errors_are_the_real_ones(void **state)
     }
 }
 
+/* MySQL 8.4.2 ran each statement of the first list, and answered the second with error 1064. */
+static void only_invalid_sql_is_a_syntax_error(void **state)
+{
+    static const char *const valid[] = {"DESC messages",
+                                        "DESC messages id",
+                                        "DESC SELECT 1",
+                                        "SHOW FIELDS FROM messages",
+                                        "SHOW TABLES FROM chat",
+                                        "SHOW TABLE STATUS",
+                                        "SHOW OPEN TABLES WHERE In_use > 0",
+                                        "SHOW ERRORS",
+                                        "SHOW SCHEMAS",
+                                        "SHOW LOCAL VARIABLES LIKE 'port'",
+                                        "TABLE messages",
+                                        "(SELECT 1)",
+                                        "/* x */ SELECT 1",
+                                        "SELECT 1 # x",
+                                        "CHECK TABLE messages",
+                                        "OPTIMIZE TABLE messages",
+                                        "REPLACE INTO messages VALUES (1,1)",
+                                        "UNLOCK TABLES",
+                                        "ALTER TABLE messages RENAME TO messages",
+                                        "SET NAMES utf8mb4",
+                                        "SET @a = 1",
+                                        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED",
+                                        "SET GLOBAL TRANSACTION ISOLATION LEVEL READ COMMITTED",
+                                        "SELECT @a",
+                                        "SELECT 2 * 3",
+                                        "SELECT 7 / 2",
+                                        "SELECT 7 % 2",
+                                        "SELECT 7 DIV 2",
+                                        "SELECT 1.5",
+                                        "SELECT * FROM messages LIMIT 1, 2",
+                                        "SELECT * FROM messages LIMIT 1 OFFSET 1",
+                                        "SELECT m.* FROM messages m LIMIT 1",
+                                        "SELECT * FROM messages WHERE id = 1 && value = 1",
+                                        "SELECT * FROM messages WHERE id = 1 XOR value = 1",
+                                        "SELECT * FROM messages WHERE id <=> 1",
+                                        "SELECT * FROM messages WHERE id REGEXP '1'",
+                                        "SELECT * FROM messages WHERE id NOT BETWEEN 1 AND 2",
+                                        "SELECT * FROM messages WHERE id IS TRUE",
+                                        "SELECT * FROM messages WHERE id = 1 LOCK IN SHARE MODE",
+                                        "SELECT * FROM messages CROSS JOIN users",
+                                        "SELECT * FROM messages NATURAL JOIN users",
+                                        "SELECT * FROM messages FORCE INDEX (PRIMARY)",
+                                        "SELECT CAST(1 AS CHAR)",
+                                        "SELECT id INTO @a FROM messages LIMIT 1",
+                                        "SELECT id 'a' FROM messages LIMIT 1",
+                                        "SELECT id AS 'a' FROM messages LIMIT 1",
+                                        "SELECT 1 FROM DUAL",
+                                        "SELECT IFNULL(1,2)",
+                                        "SELECT IF(1,2,3)",
+                                        "SELECT USER()",
+                                        "SELECT LEFT('ab',1)",
+                                        "SELECT * FROM mysql.user",
+                                        "SELECT * FROM performance_schema.threads",
+                                        "SELECT * FROM information_schema.columns",
+                                        "SELECT * FROM sys.session"};
+    static const char *const invalid[] = {
+        "SHOW nothing",           "SHOW LOCKS",        "SHOW PROCESS LIST",
+        "SELECT FROM messages",   "SELECT * messages", "SELECT * FROM messages WHERE",
+        "SELECT * FORM messages", "SELEC 1",           "KILL"};
+    struct world *world = open_with("mysql", "");
+    char line[200];
+    (void)state;
+    plain_say(world, "add table messages on db rows=3");
+    plain_say(world, "add table users on db");
+
+    for (size_t i = 0; i < sizeof valid / sizeof *valid; i++) {
+        snprintf(line, sizeof line, "tell db \"%s\"", valid[i]);
+        if (plain_try(world, line).id != &mysql_not_simulated &&
+            strstr(plain_answer(world, line), "ERROR") != NULL)
+            fail_msg("%s\n%s", valid[i], plain_answer(world, line));
+    }
+    for (size_t i = 0; i < sizeof invalid / sizeof *invalid; i++)
+        assert_sql_output_has(world, invalid[i], "ERROR 1064");
+    plain_close(world);
+}
+
 static void the_console_is_refused_like_any_other_client(void **state)
 {
     (void)state;
@@ -463,6 +542,7 @@ int main(void)
         cmocka_unit_test(either_the_report_or_the_alter_can_be_ended),
         cmocka_unit_test(settings_change_when_the_real_ones_do),
         cmocka_unit_test(errors_are_the_real_ones),
+        cmocka_unit_test(only_invalid_sql_is_a_syntax_error),
         cmocka_unit_test(the_console_is_refused_like_any_other_client),
         cmocka_unit_test(tables_are_counted_altered_and_dropped),
         cmocka_unit_test(slots_and_standbys_are_listed),
