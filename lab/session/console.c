@@ -41,6 +41,7 @@ void console_submit_line(const struct console *console, const char *line)
     if (!shell_is_asking(shell)) {
         shell->rest[0] = 0;
         shell_cancel_step(shell);
+        shell_cancel_epilogue(shell);
         if (!shell->host[0]) /* A `cd` in an ssh command lasts only for that line. */
             shell->directory[0] = 0;
         if (!shell_read_line(shell, line))

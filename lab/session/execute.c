@@ -233,6 +233,7 @@ static bool verb_execute(struct session *session, struct call *call)
         text_clear(&answer);
         call->error->exit_status = 0;
         call->error->is_stderr = false;
+        call->error->elapsed_ns = 0;
         bool logged = variant->history && call->source != SOURCE_DUE;
         bool done = logged ? history_command(variant->history, variant->world, call->command,
                                              &answer, call->error)
@@ -242,6 +243,7 @@ static bool verb_execute(struct session *session, struct call *call)
         if (call->source == SOURCE_TYPED) {
             session->shell.exit_status = call->error->exit_status;
             session->shell.is_stderr = call->error->is_stderr;
+            session->shell.elapsed_ns = call->error->elapsed_ns;
         }
         if (call->error->exit_status)
             nginx_notes_append(&answer, variant->world, call->command, session->options.language);

@@ -275,11 +275,11 @@ struct component {
     uint64_t cpu_second; /* ... and in this second and the one before */
     uint64_t cpu_now_ns, cpu_before_ns;
     char name[NAME_BYTES];
-    ref log; /* its log in the real program's words (component_log) */
-    uint32_t unused;
-    uint64_t began_ns;   /* first start of its process */
-    uint64_t stopped_ns; /* while it does not run, or is paused: since when */
-    uint64_t out_ns;     /* how long it was so before; component_out_ns has it all */
+    ref log;                 /* its log in the real program's words (component_log) */
+    uint32_t earlier_cpu_ms; /* The part of cpu_ns that its earlier processes got. */
+    uint64_t began_ns;       /* first start of its process */
+    uint64_t stopped_ns;     /* while it does not run, or is paused: since when */
+    uint64_t out_ns;         /* how long it was so before; component_out_ns has it all */
     uint64_t written[PARAMETERS_MOST / 64]; /* a bit for each parameter that a command gave */
     struct restart restart;
     struct container_state container;

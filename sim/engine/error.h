@@ -44,6 +44,8 @@ struct error {
      * reads them clears them first. */
     uint8_t exit_status;
     bool is_stderr; /* The output is an error message, which bypasses a pipeline. */
+    uint64_t
+        elapsed_ns; /* How long the program would have waited, although the clock stood still. */
 };
 
 /* Records that a program printed an error and exited. Returns true, because the command ran. */

@@ -364,6 +364,7 @@ void restart_started(struct world *world, uint32_t id)
     }
     restart->starts++;
     restart->started_ns = world->now_ns;
+    component_at(world, id)->earlier_cpu_ms = (uint32_t)(component_at(world, id)->cpu_ns / MS_NS);
     restart->manual_action = restart->is_automatic = 0;
     restart->exited = restart->unhealthy = 0;
     restart_crash_after(world, id, restart->crash_ns);

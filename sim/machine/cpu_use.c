@@ -82,6 +82,50 @@ uint64_t process_cpu(const struct world *world, uint32_t id)
     return (used_ns + unit_ns / 2) / unit_ns;
 }
 
+uint64_t process_cpu_time_ns(const struct world *world, uint32_t id)
+{
+    const struct component *process = component_at(world, id);
+    const struct cpu *cpu = &machine_at(world, process->machine)->cpu;
+    uint64_t used_ns = process->cpu_ns - process->earlier_cpu_ms * MS_NS;
+
+    for (uint32_t work = cpu->running.first; work != 0; work = work_at(world, work)->next)
+        if (work_at(world, work)->component == id)
+            used_ns += work_got_ns(world, cpu, work_at(world, work));
+    return used_ns;
+}
+
+/* A slower CPU stretches the cost, so the progress is converted back as a fraction. */
+static uint64_t work_done_ns(const struct world *world, const struct cpu *cpu,
+                             const struct work *work)
+{
+    const uint64_t cost_ns = cpu_charged_ns(&work->payload);
+    const uint64_t whole_ns = cpu_time_ns(world, work->component, cost_ns);
+    uint64_t left_ns = work->left_ns;
+
+    if (work->list == WORK_RUNNING)
+        left_ns -= work_got_ns(world, cpu, work);
+    if (left_ns >= whole_ns)
+        return 0;
+    return scale(cost_ns, (whole_ns - left_ns) * SHARE_ALL / whole_ns, SHARE_ALL);
+}
+
+void process_visit_work(const struct world *world, uint32_t id, cpu_work_visitor *visit, void *user)
+{
+    const struct cpu *cpu = &machine_at(world, component_at(world, id)->machine)->cpu;
+    const uint32_t firsts[] = {cpu->running.first, cpu->ready.first, cpu->throttled.first,
+                               cpu->stopped.first};
+
+    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++) {
+        for (uint32_t next = firsts[i]; next != 0; next = work_at(world, next)->next) {
+            const struct work *work = work_at(world, next);
+            if (work->component == id)
+                visit(user, &(struct cpu_work_progress){(uint8_t)work->what, work->payload,
+                                                        work_done_ns(world, cpu, work),
+                                                        work->list != WORK_STOPPED});
+        }
+    }
+}
+
 static bool work_list_has_process(const struct world *world, const struct row_list *list,
                                   uint32_t id)
 {

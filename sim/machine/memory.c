@@ -9,7 +9,9 @@
  * they never bring the OOM killer (Linux reclaims them first).  There is no swap.
  */
 #include "sim/machine/inside.h"
+#include "sim/engine/minmax.h"
 #include "sim/engine/unit_events.h"
+#include "sim/machine/address_space.h"
 #include "sim/machine/log.h"
 #include "sim/machine/workers.h"
 
@@ -20,12 +22,18 @@
 #define SOCKET_BYTES 3752u
 #define KILLER_NS    (100 * MS_NS)
 
+/* VSZ exceeded RSS by these amounts in an idle Redis 7.0 and MySQL 8.4. Any other program has at
+ * least the libraries and stacks of the first. */
+#define UNTOUCHED_BYTES       (UINT64_C(48864) << 10)
+#define UNTOUCHED_MYSQL_BYTES (UINT64_C(1400096) << 10)
+
 struct tenant {
     uint32_t component;
     uint32_t pid;    /* of a forked child; 0: the component's own process */
     uint64_t bytes;  /* that count for it */
     uint64_t shared; /* of a child: that it has, too, and that count for its parent */
     uint64_t what;   /* what comes to the component when the kernel kills a child or a worker */
+    uint64_t mapped; /* See address_space_set. */
 };
 
 static struct tenant *tenant_at(const struct world *world, const struct machine_state *machine,
@@ -93,6 +101,23 @@ static void tenant_remove(struct world *world, struct tenant *tenant)
     memmove(tenant, tenant + 1, (size_t)(last - tenant) * sizeof *tenant);
     memset(last, 0, sizeof *last);
     machine->tenants.count--;
+}
+
+void address_space_set(struct world *world, uint32_t id, uint64_t bytes)
+{
+    struct tenant *tenant = tenant_find(world, id, 0);
+
+    if (tenant != NULL)
+        tenant->mapped = bytes;
+}
+
+uint64_t address_space_bytes(const struct world *world, uint32_t id, uint64_t resident_bytes)
+{
+    const struct tenant *tenant = tenant_find(world, id, 0);
+
+    if (component_at(world, id)->kind == KIND_MYSQL)
+        return resident_bytes + UNTOUCHED_MYSQL_BYTES;
+    return max_u64(tenant != NULL ? tenant->mapped : 0, resident_bytes + UNTOUCHED_BYTES);
 }
 
 /* --- children ------------------------------------------------------------------------------- */
@@ -228,12 +253,15 @@ static void kernel_killed(struct world *world, uint32_t machine, const struct te
                           uint32_t cgroup)
 {
     const uint64_t kib = (victim->bytes + victim->shared) >> 10;
+    const uint64_t virtual_bytes =
+        max_u64(victim->mapped, address_space_bytes(world, victim->component, kib << 10));
     uint32_t pid = victim->pid != 0 ? victim->pid : component_pid(world, victim->component);
     log_printf_at(world, machine, SEVERITY_ERROR,
                   "%s: Killed process %u (%s) total-vm:%" PRIu64 "kB, anon-rss:%" PRIu64
                   "kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:%" PRIu64 "kB oom_score_adj:0",
                   cgroup != 0 ? "Memory cgroup out of memory" : "Out of memory", pid,
-                  component_process_name(world, victim->component), kib, kib, kib / 512);
+                  component_process_name(world, victim->component), virtual_bytes >> 10, kib,
+                  kib / 512);
 }
 
 /* Out of the sums before its kind is told, so that nothing in there kills it twice.  False: there

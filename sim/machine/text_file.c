@@ -51,11 +51,13 @@ const char *text_file_contents(const struct world *world, uint32_t file, size_t 
     return arena_at(&world->region, inode->content);
 }
 
-enum file_error text_file_write(struct world *world, uint32_t file, const char *contents)
+/* Replaces all but the first `kept_bytes` of the contents. */
+static enum file_error text_file_replace(struct world *world, uint32_t file, size_t kept_bytes,
+                                         const char *contents)
 {
     struct file *inode = file_at(world, file);
-    const uint32_t bytes = (uint32_t)strlen(contents);
-    assert(bytes <= TEXT_FILE_BYTES_MAX);
+    const uint32_t bytes = (uint32_t)(kept_bytes + strlen(contents));
+    assert(bytes <= OUTPUT_FILE_BYTES_MAX);
     const enum file_error error = disk_check_write(world, inode->machine, bytes);
     if (error != FILE_OK)
         return error;
@@ -63,7 +65,10 @@ enum file_error text_file_write(struct world *world, uint32_t file, const char *
     const ref content = arena_take(&world->region, bytes + 1);
     if (content == 0)
         return FILE_FULL;
-    memcpy(arena_at(&world->region, content), contents, bytes + 1);
+    char *stored = arena_at(&world->region, content);
+    if (kept_bytes != 0)
+        memcpy(stored, arena_at(&world->region, inode->content), kept_bytes);
+    memcpy(stored + kept_bytes, contents, bytes - kept_bytes + 1);
     if (inode->content != 0)
         arena_give(&world->region, inode->content, inode->content_bytes);
     inode->content = content;
@@ -74,4 +79,17 @@ enum file_error text_file_write(struct world *world, uint32_t file, const char *
     file_append(world, file, bytes, &written);
     file_settle(world, file);
     return FILE_OK;
+}
+
+enum file_error text_file_write(struct world *world, uint32_t file, const char *contents)
+{
+    assert(strlen(contents) <= TEXT_FILE_BYTES_MAX);
+    return text_file_replace(world, file, 0, contents);
+}
+
+enum file_error text_file_append(struct world *world, uint32_t file, const char *more)
+{
+    size_t bytes = 0;
+    text_file_contents(world, file, &bytes);
+    return text_file_replace(world, file, bytes, more);
 }

@@ -9,7 +9,8 @@
 
 #include "sim/machine/machine.h"
 
-#define TEXT_FILE_BYTES_MAX 8000u
+#define TEXT_FILE_BYTES_MAX   8000u
+#define OUTPUT_FILE_BYTES_MAX 32000u /* Only text_file_append makes a file this long. */
 
 /* The values of `format` in struct file_attributes. */
 enum data_format {
@@ -44,5 +45,7 @@ uint32_t text_file_create(struct world *world, uint32_t machine, const char *pat
 const char *text_file_contents(const struct world *world, uint32_t file, size_t *bytes);
 /* Replaces the contents with at most TEXT_FILE_BYTES_MAX bytes.  An error changes nothing. */
 enum file_error text_file_write(struct world *world, uint32_t file, const char *contents);
+/* Appends to the contents, up to OUTPUT_FILE_BYTES_MAX bytes.  An error changes nothing. */
+enum file_error text_file_append(struct world *world, uint32_t file, const char *more);
 
 #endif

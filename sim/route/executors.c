@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/engine/component_log.h"
-#include "sim/machine/machine.h"
+#include "sim/machine/cpu_use.h"
 #include "sim/net/http.h"
 #include "sim/route/interpreter.h"
 #include "sim/route/print.h"
@@ -80,7 +80,7 @@ static void cpu_step_start(struct world *world, struct run *run, const struct ro
     const struct runs *runs = runs_of(world, run->process);
     const struct payload payload = {.u32 = {RUN_EVENT_CPU_DONE, runs->epoch, run->index}};
     run->uses_cpu = 1;
-    cpu_run(world, run->process, time_ns, (uint8_t)runs->event, &payload);
+    cpu_run_charged(world, run->process, time_ns, (uint8_t)runs->event, payload);
 }
 
 static void local_timer(struct world *world, struct run *run, const struct route_step *step)

@@ -228,6 +228,7 @@ void server_gone(struct world *world, uint32_t id)
     v->files_full = 0;
     v->late = 0;
     v->resident = v->native_bytes = v->threads_made = 0;
+    memset(v->thread_cpu, 0, sizeof v->thread_cpu);
     heap_stop(world, id);
     quic_process_ended(world, id);
     memory_give_all(world, id);
@@ -337,8 +338,15 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
     }
 }
 
+#define SERVER_CPU_EVENTS                                                                          \
+    (1u << SERVER_EVENT_ACCEPTED | 1u << SERVER_EVENT_WORKED | 1u << SERVER_EVENT_PING |           \
+     1u << SERVER_EVENT_COLLECTED | 1u << SERVER_EVENT_RUN | 1u << SERVER_EVENT_SCANNED |          \
+     1u << SERVER_EVENT_MARKED)
+
 static void server_event(struct world *world, uint32_t id, const struct event *event)
 {
+    if ((SERVER_CPU_EVENTS >> event_what(event) & 1) != 0 && cpu_charged_ns(&event->payload) != 0)
+        threads_charge(world, id, event);
     if (event_what(event) == SERVER_EVENT_WORKED)
         work_worked(world, id, event->payload.u32[0]);
     else

@@ -14,7 +14,7 @@
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
-#include "sim/machine/machine.h"
+#include "sim/machine/cpu_use.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/http.h"
 #include "sim/net/socket.h"
@@ -27,6 +27,7 @@
 #include "sim/server/http/calls.h"
 #include "sim/server/jvm/heap.h"
 #include "sim/server/jvm/history.h"
+#include "sim/server/jvm/threads.h"
 #include "sim/server/server.h"
 #include "sim/server/cached_settings.h"
 
@@ -176,6 +177,7 @@ struct job {
 struct loop {
     struct job_queue waiting;
     uint32_t busy; /* a job has the loop */
+    struct cpu_account cpu;
 };
 
 /* The stages of a graceful shutdown. Each has its own shutdown_timeout. */
@@ -265,6 +267,7 @@ struct server {
     ref app;             /* What the process has read from its files (app/start.c), or 0. */
     uint32_t room_users; /* The channels for which room_counts_channel is true. */
     struct heap_history heap_history;
+    struct cpu_account thread_cpu[THREAD_GROUPS];
 };
 
 /* The numbers of its events. */

@@ -265,10 +265,39 @@ static const char *edit_skip_lines(const char *at, uint64_t count)
     return at;
 }
 
+bool config_files_may_grow(const struct world *world, uint32_t machine, const char *path)
+{
+    return (file_tree_contains("/root", path) || file_tree_contains("/tmp", path)) &&
+           config_files_find(world, machine, path) == 0 &&
+           app_find_reader(world, machine, path) == 0;
+}
+
+/* `edit FILE end TEXT` appends a part of a program's output to a file that exists. */
+static bool edit_append(const struct shell_run *run)
+{
+    char more[COMMAND_BYTES];
+    const char *path = command_word(run->words, 1);
+    const uint32_t file = file_find_path(run->world, run->machine, path);
+    if (file == 0 || file_at(run->world, file)->attributes.format != DATA_TEXT ||
+        !config_files_may_grow(run->world, run->machine, path))
+        return error_set(run->error, &config_not_writable, 0, path);
+
+    config_files_unescape(&TEXT_CLEARED(more), command_word(run->words, 3));
+    if (file_at(run->world, file)->length + strlen(more) > OUTPUT_FILE_BYTES_MAX)
+        return error_set(run->error, ERROR_CONFIG_TOO_LARGE, 0, GROUPED(OUTPUT_FILE_BYTES_MAX));
+
+    const enum file_error failure = text_file_append(run->world, file, more);
+    return failure == FILE_OK ||
+           error_set(run->error, &config_write_failed, 0, path, file_strerror(failure));
+}
+
 /* `edit FILE LINE COUNT TEXT` replaces COUNT lines from LINE on. A text that is too long for one
  * command starts in a swap file, which a further argument names, and which is then removed. */
 bool shell_edit(const struct shell_run *run)
 {
+    if (run->words->count == 4 && str_equals(command_word(run->words, 2), "end"))
+        return edit_append(run);
+
     char old[CONFIG_TEXT_BYTES], edited[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(edited);
     const char *path = command_word(run->words, 1);

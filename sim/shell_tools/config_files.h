@@ -29,6 +29,9 @@ enum config_access config_files_open(const struct world *world, uint32_t machine
 /* Replaces or creates a file.  A text that was cut is refused as too large. */
 bool config_files_save(struct world *world, uint32_t machine, const char *path,
                        const struct text *text, struct error *error);
+/* Returns whether the file at this absolute path may hold OUTPUT_FILE_BYTES_MAX bytes, because no
+ * program reads it. */
+bool config_files_may_grow(const struct world *world, uint32_t machine, const char *path);
 /* Creates the file's directory if that is /etc/default or directly below /opt, for `file`. */
 void config_files_make_parent(struct world *world, uint32_t machine, const char *path);
 /* Appends a command's word, in which \n ends a line, \t is a tab and \\ is a backslash. */

@@ -3,6 +3,7 @@
 
 #include "sim/shell_tools/tools.h"
 
+#define PING_LINGER_NS     (10 * SECOND_NS) /* How long ping waits for its last reply. */
 #define PING_COUNT_DEFAULT 4u /* The default count. The real ping runs until Ctrl-C. */
 #define PING_COUNT_MAX     1000u
 
@@ -63,11 +64,13 @@ bool shell_ping(const struct shell_run *run)
     struct probe probe = probe_begin(run);
     struct ping_stats stats = {0};
     uint64_t count = PING_COUNT_DEFAULT, interval_ns = SECOND_NS, rtt_ns;
+    uint64_t linger_ns = PING_LINGER_NS;
     char from[2 * NAME_BYTES], discarded[1];
     if (!shell_parse_options(run->words, "c:i:W:w:nq4", "", &options) ||
         options.operand_count != 1 ||
         !shell_parse_number(options.values['c'], PING_COUNT_MAX, &count) || count == 0 ||
-        !shell_parse_seconds(options.values['i'], &interval_ns))
+        !shell_parse_seconds(options.values['i'], &interval_ns) ||
+        !shell_parse_seconds(options.values['W'], &linger_ns))
         return false;
     const char *name = options.operands[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
@@ -84,6 +87,8 @@ bool shell_ping(const struct shell_run *run)
         uint32_t own_address = tcp_address(run->world, run->machine);
         stats.sent++;
         stats.errors += result == PROBE_NO_ROUTE;
+        run->error->elapsed_ns = (stats.sent - 1) * interval_ns;
+        run->error->elapsed_ns += result == PROBE_OPEN ? rtt_ns : linger_ns;
         if (result == PROBE_OPEN)
             append_ping_reply(lines, &stats, from, rtt_ns / US_NS);
         if (result != PROBE_NO_ROUTE)
@@ -131,6 +136,7 @@ bool shell_nc(const struct shell_run *run)
         return error_exit(run->error, 1);
     }
     enum probe_result result = probe_connect(&probe, run->machine, &host, port, max_wait_ns, &id);
+    run->error->elapsed_ns = probe.elapsed_ns;
     SAY(&TEXT(host_label), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
         N(host.address));
     if (result == PROBE_OPEN)
@@ -165,6 +171,7 @@ bool shell_telnet(const struct shell_run *run)
     SAY(run->text, "Trying {a}...\n", N(host.address));
     const enum probe_result result =
         probe_connect(&probe, run->machine, &host, port, TIME_NEVER, &id);
+    run->error->elapsed_ns = probe.elapsed_ns;
     if (result != PROBE_OPEN) {
         text_printf(run->text, "telnet: Unable to connect to remote host: %s\n",
                     probe_strerror(result));

@@ -408,6 +408,8 @@ bool shell_curl(const struct shell_run *run)
         transfer.connection = curl_find_connection(&cache, &transfer);
         if (!curl_transfer(run, &transfer))
             return false;
+        if (transfer.probe.elapsed_ns != TIME_NEVER)
+            run->error->elapsed_ns += transfer.probe.elapsed_ns;
         if (transfer.is_interrupted)
             break;
         common.probe.random = transfer.probe.random;

@@ -4,10 +4,9 @@
 #include "sim/balancer/balancer.h"
 #include "sim/server/server.h"
 #include "sim/shell_tools/file_tree.h"
-#include "sim/shell_tools/programs.h"
+#include "sim/shell_tools/services.h"
 
 #define DESCRIPTOR_STANDARD_STREAMS 3u
-#define SYSTEMD_SOFT_NOFILE         1024u
 #define SYSTEMD_HARD_NOFILE         524288u
 #define REDIS_UNIT_NOFILE           65535u
 

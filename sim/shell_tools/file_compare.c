@@ -211,6 +211,7 @@ bool shell_diff(const struct shell_run *run)
     const char *const *names = options.operands;
     struct diff_file files[2] = {0};
     char sums[2][CHECKSUM_HEX_BYTES];
+    bool is_too_long = false;
     bool is_text = true;
     for (unsigned side = 0; side < 2; side++) {
         const struct tree_entry entry = file_read_find(run, names[side]);
@@ -219,7 +220,9 @@ bool shell_diff(const struct shell_run *run)
         if (!sum_compute(run, &entry, CHECKSUM_SHA1, sums[side]))
             return false;
         is_text = is_text && entry.attributes.format == DATA_TEXT;
-        config_files_open(run->world, run->machine, entry.path, &TEXT(files[side].contents));
+        struct text contents = TEXT(files[side].contents);
+        config_files_open(run->world, run->machine, entry.path, &contents);
+        is_too_long = is_too_long || contents.cut;
     }
 
     if (str_equals(sums[0], sums[1])) {
@@ -227,7 +230,7 @@ bool shell_diff(const struct shell_run *run)
             text_printf(run->text, "Files %s and %s are identical\n", names[0], names[1]);
         return true;
     }
-    if (options.values['q'] || !diff_split(&files[0]) || !diff_split(&files[1])) {
+    if (options.values['q'] || is_too_long || !diff_split(&files[0]) || !diff_split(&files[1])) {
         text_printf(run->text, "Files %s and %s differ\n", names[0], names[1]);
     } else if (!is_text) {
         text_printf(run->text, "Binary files %s and %s differ\n", names[0], names[1]);

@@ -50,6 +50,9 @@ static bool transfer_check_config(struct file_change *change, const struct file_
     char contents[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(contents);
     config_files_open(world, from->tree.machine, from->entry.path, &text);
+    if (id == 0 && text.used > TEXT_FILE_BYTES_MAX)
+        return error_set(change->run->error, ERROR_CONFIG_TOO_LARGE, 0,
+                         GROUPED(TEXT_FILE_BYTES_MAX));
     if (id == 0)
         return app_check_edit(world, &(struct app_edit){to->tree.machine, to->entry.path, contents},
                               change->run->error);

@@ -42,6 +42,13 @@ bool file_read_check(const struct shell_run *run, const struct tree_entry *entry
 bool file_read_bytes(const struct shell_run *run, const struct tree_entry *entry, byte_sink *sink,
                      void *user)
 {
+    if (entry->attributes.format == DATA_TEXT && entry->source == TREE_DISK) {
+        size_t bytes = 0;
+        const char *contents = text_file_contents(run->world, entry->id, &bytes);
+        sink(user, contents, bytes);
+        return true;
+    }
+
     if (entry->attributes.format == DATA_TEXT) {
         char contents[CONFIG_TEXT_BYTES];
         config_files_open(run->world, run->machine, entry->path, &TEXT_CLEARED(contents));

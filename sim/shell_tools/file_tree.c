@@ -78,7 +78,8 @@ static void walk_debian(const struct tree_walk *walk)
     } rows[] = {
         {"/ /bin /boot /dev /etc /home /lib /media /mnt /opt /proc /run /sbin /srv /sys /usr /var "
          "/var/backups /var/cache /var/lib /var/local /var/log /var/mail /var/opt /var/spool "
-         "/var/log/apt /var/log/journal",
+         "/var/log/apt /var/log/journal /etc/systemd /etc/systemd/system /lib/systemd "
+         "/lib/systemd/system",
          0,
          {.format = DATA_FOLDER, .mode = 0755}},
         {"/root", 0, {.format = DATA_FOLDER, .mode = 0700}},
@@ -149,6 +150,8 @@ static void walk_processes(const struct tree_walk *walk)
                       config_inode_attributes(config_files_inode(world, id)));
         if (app_append_jar_path(&TEXT_CLEARED(path), world, id))
             walk_emit(walk, path, TREE_DEBIAN, JAR_BYTES, (struct file_attributes){.mode = 0644});
+        service_append_unit_path(&TEXT_CLEARED(path), world, id);
+        walk_emit(walk, path, TREE_DEBIAN, 0, (struct file_attributes){.mode = 0644});
         if (is_store)
             walk_implied_directories(walk, id);
         if (is_cluster_node(world, id)) {

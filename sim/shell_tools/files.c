@@ -143,9 +143,7 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         return FILE_NOT_SIMULATED;
     }
     if (entry.attributes.format == DATA_TEXT) {
-        char contents[CONFIG_TEXT_BYTES]; /* Opening a file replaces the text. */
-        config_files_open(run->world, run->machine, entry.path, &TEXT_CLEARED(contents));
-        text_add(run->text, contents);
+        file_read_bytes(run, &entry, append_exported_bytes, run->text);
         return FILE_FOUND;
     }
     if (entry.source == TREE_NONE && file_tree_contains("/etc/nginx", entry.path))

@@ -146,6 +146,8 @@ struct process_order {
 
 /* Iterates over the machine's processes in no particular order. *cursor starts at 0. */
 bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct process *process);
+bool shell_process_is_before(const struct process *a, const struct process *b,
+                             struct process_order order);
 /* Replaces `last` with the next process in this order. Start with pid 0. */
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
@@ -203,6 +205,11 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
 
 /* --- processes.c ------------------------------------------------------------------------------ */
 
+struct tasks {
+    uint64_t total, running, stopped, last_pid;
+};
+void shell_count_task(struct tasks *tasks, const struct process *process);
+void shell_append_uptime(const struct world *world, uint32_t machine, struct text *text);
 void shell_append_loadavg(const struct shell_run *run); /* /proc/loadavg */
 
 /* --- files.c ---------------------------------------------------------------------------------- */

@@ -6,6 +6,7 @@
 
 #include "sim/balancer/balancer.h"
 #include "sim/balancer/nginx.h"
+#include "sim/machine/address_space.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/shell_tools/programs.h"
 
@@ -54,7 +55,8 @@ uint64_t shell_fixed_memory(const struct world *world, uint32_t machine)
 void shell_component_process(const struct world *world, uint32_t id, struct process *process)
 {
     const struct component *service = component_at(world, id);
-    uint64_t uptime_ms = (world->now_ns - service->began_ns - service->out_ns) / MS_NS;
+    const uint64_t uptime_ms = (world->now_ns - service->restart.started_ns) / MS_NS;
+    const uint64_t cpu_ns = process_cpu_time_ns(world, id);
     uint64_t cpu_tenths = process_cpu(world, id) / (PERCENT_ONE / 10);
     *process = (struct process){
         .pid = component_pid(world, id),
@@ -69,12 +71,12 @@ void shell_component_process(const struct world *world, uint32_t id, struct proc
                  : cpu_tenths >= 500 ? "Rl"
                                      : "Sl",
         .name = shell_program_name(world, id),
-        .virtual_kib = shell_resident_bytes(world, id) >> 10,
+        .virtual_kib = address_space_bytes(world, id, shell_resident_bytes(world, id)) >> 10,
         .resident_kib = shell_resident_bytes(world, id) >> 10,
         .started_ns = service->restart.started_ns,
-        .cpu_ns = service->cpu_ns,
+        .cpu_ns = cpu_ns,
         .cpu_tenths = cpu_tenths,
-        .lifetime_cpu_tenths = uptime_ms == 0 ? 0 : service->cpu_ns / US_NS / uptime_ms};
+        .lifetime_cpu_tenths = uptime_ms == 0 ? 0 : cpu_ns / US_NS / uptime_ms};
     shell_append_command_line(&TEXT(process->command_line), world, id);
     if (service->kind == KIND_SERVER)
         process->app_name = service->name;
@@ -211,7 +213,8 @@ const char *shell_process_of_path(const struct shell_run *run, const char *path,
     return NULL;
 }
 
-static bool is_before(const struct process *a, const struct process *b, struct process_order order)
+bool shell_process_is_before(const struct process *a, const struct process *b,
+                             struct process_order order)
 {
     const uint64_t keys[][2] = {
         [BY_PID] = {a->pid, b->pid},
@@ -229,8 +232,8 @@ bool shell_process_after(const struct shell_run *run, struct process_order order
 {
     struct process next = {0}, candidate;
     for (uint32_t cursor = 0; !run->text->cut && shell_process_next(run, &cursor, &candidate);)
-        if ((last->pid == 0 || is_before(last, &candidate, order)) &&
-            (next.pid == 0 || is_before(&candidate, &next, order)))
+        if ((last->pid == 0 || shell_process_is_before(last, &candidate, order)) &&
+            (next.pid == 0 || shell_process_is_before(&candidate, &next, order)))
             next = candidate;
     *last = next;
     return next.pid != 0;

@@ -4,8 +4,34 @@
  */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/engine/minmax.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/shell_tools/file_tree.h"
+
+struct generated_files {
+    struct file_tree tree;
+    uint64_t bytes;
+};
+
+static void generated_files_add(void *user, const struct tree_entry *entry)
+{
+    struct generated_files *files = user;
+    const struct file_size size = file_tree_measure(files->tree, entry);
+    if ((entry->source != TREE_DISK && entry->source != TREE_FILLER) ||
+        tree_entry_is_directory(entry))
+        files->bytes += size.allocated;
+    else if (size.allocated > size.bytes)
+        files->bytes += size.allocated - size.bytes;
+}
+
+/* Returns the space that du counts but the simulated disk does not: jars, logs, directories and the
+ * rest of each last block. */
+static uint64_t generated_files_bytes(const struct world *world, uint32_t machine)
+{
+    struct generated_files files = {{world, machine}, 0};
+    file_tree_visit(files.tree, NULL, generated_files_add, &files);
+    return files.bytes;
+}
 
 /* The page cache holds the data that was read or written, up to the memory that processes leave
  * free. */
@@ -18,6 +44,7 @@ struct ram shell_ram_usage(const struct world *world, uint32_t machine)
     /* Fixed sizes never fill the machine, so it is full only when the simulated memory is. */
     uint64_t fixed = shell_fixed_memory(world, machine), half = (ram.total - ram.used) / 2;
     ram.used += fixed < half ? fixed : half;
+    ram.cache = generated_files_bytes(world, machine);
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
         ram.cache += file_at(world, file)->length - file_cold(world, file);
     if (ram.cache > ram.total - ram.used)
@@ -86,8 +113,10 @@ static void df_append_inodes(const struct shell_run *run, const struct shell_opt
 bool shell_df(const struct shell_run *run)
 {
     const uint64_t size = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE);
-    const uint64_t used = machine_state_of(run->world, run->machine)->disk_used;
-    const uint64_t available = size > used ? size - used : 0;
+    const uint64_t simulated = machine_state_of(run->world, run->machine)->disk_used;
+    const uint64_t room = size > simulated ? size - simulated : 0;
+    const uint64_t generated = min_u64(room, generated_files_bytes(run->world, run->machine));
+    const uint64_t used = simulated + generated, available = room - generated;
     struct shell_options options;
     if (!shell_parse_options(run->words, "hkmiTP", "human-readable=h inodes=i", &options))
         return false;

@@ -1,88 +1,11 @@
-/* Implements the units and systemctl of systemd 252. */
+/* Implements systemctl of systemd 252. */
 #include "sim/shell_tools/services.h"
 
 #include "sim/balancer/balancer.h"
 #include "sim/balancer/nginx_files.h"
 #include "sim/engine/component_log.h"
+#include "sim/machine/cpu_use.h"
 #include "sim/redis/store_state.h"
-#include "sim/server/app/app.h"
-
-/* A machine's first Redis and first Sentinel have the units of Debian's packages. */
-static bool is_packaged(const struct world *world, uint32_t id)
-{
-    const struct component *service = component_at(world, id);
-    return (service->kind == KIND_STORE || service->kind == KIND_SENTINEL) &&
-           shell_find_service(world, service->machine, shell_program_name(world, id)) == id;
-}
-
-static bool is_packaged_nginx(const struct world *world, uint32_t id)
-{
-    return balancer_is_nginx(world, id) &&
-           service_find_nginx(world, component_at(world, id)->machine) == id;
-}
-
-uint32_t service_find_nginx(const struct world *world, uint32_t machine)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
-        if (component_at(world, id)->machine == machine && balancer_is_nginx(world, id))
-            return id;
-    return 0;
-}
-
-const char *service_unit_name(const struct world *world, uint32_t id)
-{
-    if (is_packaged_nginx(world, id))
-        return "nginx";
-    return is_packaged(world, id) ? shell_program_name(world, id) : component_at(world, id)->name;
-}
-
-/* Debian's aliases work even if a component on another host has the same name. */
-uint32_t service_find_unit(const struct shell_run *run, const char *name)
-{
-    uint32_t id = shell_find_service(run->world, run->machine, name);
-    if (id == 0 && shell_is_one_of(name, "nginx nginx.service"))
-        return service_find_nginx(run->world, run->machine);
-    if (id == 0 && shell_is_one_of(name, "redis redis.service"))
-        return shell_find_service(run->world, run->machine, "redis-server");
-    if (id == 0 && shell_is_one_of(name, "sentinel sentinel.service"))
-        return shell_find_service(run->world, run->machine, "redis-sentinel");
-    return id;
-}
-
-#define REDIS_DESCRIPTION "Advanced key-value store"
-#define NGINX_DESCRIPTION "A high performance web server and a reverse proxy server"
-#define NGINX_COMMAND     "/usr/sbin/nginx -g 'daemon on; master_process on;'"
-
-const char *service_description_suffix(const struct world *world, uint32_t id)
-{
-    if (is_packaged_nginx(world, id))
-        return " - " NGINX_DESCRIPTION;
-    return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
-}
-
-static void append_exec_start(struct text *text, const struct world *world, uint32_t id)
-{
-    if (balancer_is_nginx(world, id)) {
-        text_add(text, "ExecStart=" NGINX_COMMAND);
-        return;
-    }
-    if (component_at(world, id)->kind == KIND_SERVER) {
-        text_add(text, app_has_files(world, id) ? "ExecStart=" : "ExecStart=/usr/bin/");
-        shell_append_command_line(text, world, id);
-        return;
-    }
-
-    const char *file = component_at(world, id)->kind == KIND_STORE
-                           ? parameter_text(world, id, STORE_CONFIG_FILE)
-                           : "";
-    if (component_at(world, id)->kind == KIND_SENTINEL)
-        file = "/etc/redis/sentinel.conf";
-    SAY(text, "ExecStart=/usr/bin/{}{}{}", W(shell_program_name(world, id)), W(*file ? " " : ""),
-        W(file));
-    text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
-}
-
-/* --- systemctl -------------------------------------------------------------------------------- */
 
 enum unit_state {
     SERVICE_RUNNING,
@@ -167,7 +90,7 @@ static void append_running_status(const struct shell_run *run, uint32_t id)
     shell_component_process(run->world, id, &process);
     unsigned power = process.resident_kib >= MIB ? 2 : process.resident_kib >= 1024 ? 1 : 0;
     SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
-    if (is_packaged(run->world, id))
+    if (service_is_packaged_redis(run->world, id))
         SAY(run->text, "     Status: \"{}\"\n      Tasks: 5 (limit: {})\n",
             W(component_at(run->world, id)->kind == KIND_STORE &&
                       store_at(run->world, id)->loading != LOADING_NO
@@ -213,25 +136,26 @@ static void append_unit_status(const struct shell_run *run, uint32_t id, uint64_
     const struct world *world = run->world;
     const struct component *service = component_at(world, id);
     enum unit_state state = unit_state(world, id);
+    char path[UNIT_PATH_BYTES];
+    service_append_unit_path(&TEXT(path), world, id);
     SAY(run->text,
         "{} {}.service{}\n"
-        "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
+        "     Loaded: loaded ({}; enabled; preset: enabled)\n"
         "     Active: {}{}",
         W(states[state].symbol), W(service_unit_name(world, id)),
-        W(service_description_suffix(world, id)),
-        W(is_packaged(world, id) || is_packaged_nginx(world, id) ? "lib" : "etc"),
-        W(service_unit_name(world, id)), W(states[state].active), W(states[state].detail));
+        W(service_description_suffix(world, id)), W(path), W(states[state].active),
+        W(states[state].detail));
     if (service->life == 0) { /* The service has never run. */
         text_add_char(run->text, '\n');
         return;
     }
     append_state_details(run->text, world, id);
-    if (is_packaged(world, id))
+    if (service_is_packaged_redis(world, id))
         SAY(run->text,
             "       Docs: http://redis.io/documentation,\n"
             "             man:{}(1)\n",
             W(service_unit_name(world, id)));
-    if (is_packaged_nginx(world, id))
+    if (service_is_packaged_nginx(world, id))
         text_add(run->text, "       Docs: man:nginx(8)\n");
     if (service->up) {
         append_running_status(run, id);
@@ -245,62 +169,23 @@ static void append_unit_status(const struct shell_run *run, uint32_t id, uint64_
             append_timespan(run->text,
                             "   Duration:", service->stopped_ns - service->restart.started_ns);
         SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
-        append_exec_start(run->text, world, id);
+        service_append_exec_start(run->text, world, id);
         text_add_char(run->text, ' ');
         append_exit_status(run->text, world, id);
         SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
         append_exit_status(run->text, world, id);
-        append_timespan(run->text, "        CPU:", service->cpu_ns);
+        append_timespan(run->text, "        CPU:", process_cpu_time_ns(world, id));
     }
     text_add_char(run->text, '\n');
     journal_append_status_lines(run, id, lines);
 }
 
-/* Prints the unit file, with the current restart settings. */
-static void append_unit_file(const struct shell_run *run, uint32_t id)
+static void append_named_unit_file(const struct shell_run *run, uint32_t id)
 {
-    static const char *const keys[] = {[RESTART_WHEN] = "Restart=", [RESTART_SEC] = "RestartSec="};
-    const struct world *world = run->world;
-    const struct kind *kind = component_kind(world, id);
-    int first = parameter_find(kind, "restart");
-    bool packaged = is_packaged(world, id);
-    const char *alias = component_at(world, id)->kind == KIND_SENTINEL ? "sentinel" : "redis";
-    if (packaged)
-        SAY(run->text,
-            "# /lib/systemd/system/{}.service\n[Unit]\n"
-            "Description=" REDIS_DESCRIPTION "\nAfter=network.target\n"
-            "Documentation=http://redis.io/documentation, man:{}(1)\n\n"
-            "[Service]\nType=notify\n",
-            W(service_unit_name(world, id)), W(service_unit_name(world, id)));
-    else if (is_packaged_nginx(world, id))
-        text_add(run->text, "# /lib/systemd/system/nginx.service\n[Unit]\n"
-                            "Description=" NGINX_DESCRIPTION "\nDocumentation=man:nginx(8)\n\n"
-                            "[Service]\nType=forking\nPIDFile=/run/nginx.pid\n"
-                            "ExecReload=" NGINX_COMMAND " -s reload\nTimeoutStopSec=5\n");
-    else
-        SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n",
-            W(service_unit_name(world, id)));
-    if (!app_append_unit_lines(run->text, world, id)) {
-        append_exec_start(run->text, world, id);
-        text_add_char(run->text, '\n');
-    }
-    for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
-        if (keys[i] == NULL)
-            continue;
-        text_add(run->text, keys[i]);
-        parameter_add(run->text, world, &kind->parameters[(unsigned)first + i],
-                      parameter_get(world, id, (unsigned)first + i));
-        text_add_char(run->text, '\n');
-    }
-    if (shell_is_java_app(world, id))
-        text_add(run->text, "SuccessExitStatus=143\n");
-    SAY(run->text,
-        packaged ? "PIDFile=/run/{}/{}.pid\nTimeoutStopSec=0\n"
-                   "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
-                 : "TasksAccounting=no\n",
-        W(alias), W(service_unit_name(world, id)));
-    text_add(run->text, "\n[Install]\nWantedBy=multi-user.target\n");
-    SAY(run->text, packaged ? "Alias={}.service\n" : "", W(alias));
+    text_add(run->text, "# ");
+    service_append_unit_path(run->text, run->world, id);
+    text_add_char(run->text, '\n');
+    service_append_unit_file(run->text, run->world, id);
 }
 
 static void append_machine_status(const struct shell_run *run)
@@ -346,7 +231,7 @@ static void append_unit_list(const struct shell_run *run, const char *state_filt
         SAY(&TEXT(unit), "{}.service", W(service_unit_name(run->world, id)));
         SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
             W(unit), W(states[state].active), W(sub_states[state]),
-            W(is_packaged(run->world, id) ? REDIS_DESCRIPTION : unit));
+            W(service_is_packaged_redis(run->world, id) ? REDIS_DESCRIPTION : unit));
         count++;
     }
     SAY(run->text, "{}{} loaded units listed.\n", W(count ? "\n" : ""), N(count));
@@ -413,7 +298,7 @@ static bool append_unit_property(struct text *text, const struct world *world, u
     } else if (!str_equals(name, "ExecStart")) {
         return false;
     } else if (id != 0) {
-        append_exec_start(text, world, id);
+        service_append_exec_start(text, world, id);
         text_add_char(text, '\n');
     }
     return true;
@@ -471,7 +356,7 @@ bool shell_systemctl(const struct shell_run *run)
         if (str_equals(verb, "is-enabled") && id != 0)
             text_add(run->text, "enabled\n");
         else if (str_equals(verb, "cat") && id != 0)
-            append_unit_file(run, id);
+            append_named_unit_file(run, id);
         else if (str_equals(verb, "cat"))
             SAY(run->text, "No files found for {}{}.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));

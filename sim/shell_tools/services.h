@@ -7,6 +7,19 @@
 #include "sim/shell_tools/internal.h"
 #include "sim/shell_tools/programs.h"
 
+/* --- unit_files.c ----------------------------------------------------------------------------- */
+
+#define REDIS_DESCRIPTION   "Advanced key-value store"
+#define SYSTEMD_SOFT_NOFILE 1024u
+#define UNIT_PATH_BYTES     (NAME_BYTES + 32)
+
+bool service_is_packaged_redis(const struct world *world, uint32_t id);
+bool service_is_packaged_nginx(const struct world *world, uint32_t id);
+void service_append_exec_start(struct text *text, const struct world *world, uint32_t id);
+void service_append_unit_path(struct text *text, const struct world *world, uint32_t id);
+void service_append_unit_file(struct text *text, const struct world *world, uint32_t id);
+/* Returns the process whose unit file has this absolute path, or 0. */
+uint32_t service_find_unit_file(const struct world *world, uint32_t machine, const char *path);
 uint32_t service_find_unit(const struct shell_run *run, const char *name);
 /* Returns the machine's first nginx, which has the unit and paths of Debian's package, or 0. */
 uint32_t service_find_nginx(const struct world *world, uint32_t machine);

@@ -92,6 +92,44 @@ static enum file_lookup append_process_file(const struct shell_run *run, const c
     return FILE_FOUND;
 }
 
+static bool starts_with_any(const char *path, const char *prefixes)
+{
+    char prefix[32];
+    while (text_list_next(&prefixes, prefix, sizeof prefix))
+        if (strncmp(path, prefix, strlen(prefix)) == 0)
+            return true;
+    return false;
+}
+
+/* Returns whether Debian, or the package of one of the machine's programs, may have this file. */
+static bool is_packaged_etc_file(const struct shell_run *run, const char *name)
+{
+    static const char *const prefixes[KIND_COUNT] = {
+        [KIND_MACHINE] =
+            "passwd group shadow resolv.conf nsswitch fstab sysctl security/ ssh/ cron network "
+            "apt/ "
+            "issue debian_version timezone services profile environment logrotate "
+            "systemd/journald systemd/logind systemd/system.conf systemd/user systemd/network "
+            "systemd/timesyncd systemd/system/sshd default/cron default/dbus default/grub "
+            "default/hwclock default/locale default/networking default/nss default/ssh "
+            "default/useradd",
+        [KIND_STORE] = "default/redis-server systemd/system/redis.service",
+        [KIND_SENTINEL] = "default/redis-sentinel systemd/system/sentinel.service",
+        [KIND_BALANCER] = "haproxy/ nginx/ default/haproxy default/nginx",
+        [KIND_MONITOR] = "prometheus/ default/prometheus",
+        [KIND_POSTGRES] = "postgresql/",
+        [KIND_MYSQL] = "mysql/",
+        [KIND_MARIADB] = "mysql/",
+        [KIND_RABBITMQ] = "rabbitmq/ default/rabbitmq-server"};
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(run->world, id);
+        if (component->machine == run->machine && prefixes[component->kind] != NULL &&
+            starts_with_any(name, prefixes[component->kind]))
+            return true;
+    }
+    return false;
+}
+
 enum file_lookup shell_append_system_file(const struct shell_run *run, const char *path)
 {
     static const struct {
@@ -100,15 +138,16 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
     } files[] = {{"/etc/hosts", append_hosts},           {"/etc/hostname", append_hostname},
                  {"/etc/os-release", append_os_release}, {"/proc/loadavg", shell_append_loadavg},
                  {"/proc/meminfo", append_meminfo},      {"/proc/net/dev", append_net_devices}};
-    static const char debian_etc_prefixes[] = /* Prefixes of names that exist in Debian's /etc. */
-        "/passwd|/group|/shadow|/resolv.conf|/nsswitch|/fstab|/sysctl|/security/|/systemd/|/ssh/|"
-        "/cron|/default/|/network|/apt/|/issue|/debian_version|/timezone|/services|/profile|"
-        "/environment|/logrotate|/haproxy/|/nginx/|/prometheus/|/postgresql/|/mysql/|/rabbitmq/";
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         if (str_equals(path, files[i].path)) {
             files[i].append(run);
             return FILE_FOUND;
         }
+    const uint32_t unit = service_find_unit_file(run->world, run->machine, path);
+    if (unit != 0) {
+        service_append_unit_file(run->text, run->world, unit);
+        return FILE_FOUND;
+    }
     const uint32_t nginx = service_find_nginx(run->world, run->machine);
     if (shell_is_one_of(path, "/run/nginx.pid /var/run/nginx.pid") && nginx != 0 &&
         component_at(run->world, nginx)->up) {
@@ -117,8 +156,7 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
     }
     if (strncmp(path, "/proc/", 6) == 0 && path[6] >= '0' && path[6] <= '9')
         return append_process_file(run, path);
-    bool is_system_path =
-        strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
-        (strncmp(path, "/etc/", 5) == 0 && shell_contains_any(path + 4, debian_etc_prefixes));
+    bool is_system_path = strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
+                          (strncmp(path, "/etc/", 5) == 0 && is_packaged_etc_file(run, path + 5));
     return is_system_path ? FILE_NOT_SIMULATED : FILE_MISSING;
 }

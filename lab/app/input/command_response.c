@@ -236,8 +236,8 @@ static bool command_list_is_ready(void *owner)
         return false;
 
     const struct shell *shell = session_shell(list->session);
-    if (!list->has_failed &&
-        (shell->rest[0] || shell->step.timeout_ns || shell->step.run || shell_is_editing(shell)))
+    if (!list->has_failed && (shell->rest[0] || shell->step.timeout_ns || shell->step.run ||
+                              shell_is_editing(shell) || shell_has_epilogue(shell)))
         list->has_several = true;
     if (list->has_several)
         wait_for_command(list->model, &list->output);

@@ -200,7 +200,7 @@ static void prepare_page(struct world *world, uint32_t id, uint32_t job, uint32_
     }
     j->state = JOB_WORKS;
     if (cost_ns != 0)
-        cpu_run(world, id, cost_ns, SERVER_EVENT_WORKED, &(struct payload){.u32 = {job}});
+        cpu_run_charged(world, id, cost_ns, SERVER_EVENT_WORKED, (struct payload){.u32 = {job}});
     else
         request_end(world, id, job);
 }

@@ -241,7 +241,7 @@ void fanout_start_slice(struct world *world, uint32_t id, uint32_t job)
     job_at(world, server_of(world, id), job)->state = JOB_WORKS;
     uint64_t cost_ns = fanout_slice(world, id, job);
     if (cost_ns != 0)
-        cpu_run(world, id, cost_ns, SERVER_EVENT_WORKED, &payload);
+        cpu_run_charged(world, id, cost_ns, SERVER_EVENT_WORKED, payload);
     else
         fanout_write(world, id, job);
 }

@@ -45,7 +45,7 @@ static void ping_one(struct world *world, uint32_t id, uint32_t channel, uint64_
     const struct payload payload = {.u32 = {channel, s->socket}};
     uint64_t cost_ns = parameter_get(world, id, SERVER_DELIVERY_COST);
     if (cost_ns != 0)
-        cpu_run(world, id, cost_ns, SERVER_EVENT_PING, &payload);
+        cpu_run_charged(world, id, cost_ns, SERVER_EVENT_PING, payload);
     else
         ping_send(world, id, channel, s->socket);
 }

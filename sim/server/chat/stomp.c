@@ -98,7 +98,7 @@ void stomp_broadcast(struct world *world, uint32_t id, uint32_t job)
     }
     message->state = JOB_WORKS;
     if (scan_ns != 0)
-        cpu_run(world, id, scan_ns, SERVER_EVENT_SCANNED, &(struct payload){.u32 = {job}});
+        cpu_run_charged(world, id, scan_ns, SERVER_EVENT_SCANNED, (struct payload){.u32 = {job}});
     else
         stomp_queue_outbound(world, id, job);
 }

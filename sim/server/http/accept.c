@@ -86,7 +86,7 @@ COLD bool accept_settle(struct world *world, uint32_t id)
     if (cost_ns == 0)
         accept_done(world, id);
     else
-        cpu_run(world, id, cost_ns, SERVER_EVENT_ACCEPTED, NULL);
+        cpu_run_charged(world, id, cost_ns, SERVER_EVENT_ACCEPTED, (struct payload){0});
     return true;
 }
 

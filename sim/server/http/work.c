@@ -192,7 +192,7 @@ static inline void job_work(struct world *world, uint32_t id, uint32_t job)
     if (cost_ns == 0)
         work_worked(world, id, job);
     else
-        cpu_run(world, id, cost_ns, SERVER_EVENT_WORKED, &payload);
+        cpu_run_charged(world, id, cost_ns, SERVER_EVENT_WORKED, payload);
 }
 
 COLD static void job_publish(struct world *world, uint32_t id, uint32_t job)

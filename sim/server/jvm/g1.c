@@ -103,8 +103,9 @@ static void g1_start_marking(struct world *world, uint32_t server, struct heap *
                             cycle->threads;
 
     for (uint32_t marker = 0; marker < cycle->threads; marker++)
-        cycle->markers[marker] = cpu_run(world, server, cycle->thread_cost_ns, SERVER_EVENT_MARKED,
-                                         &(struct payload){.u32 = {marker}});
+        cycle->markers[marker] =
+            cpu_run_charged(world, server, cycle->thread_cost_ns, SERVER_EVENT_MARKED,
+                            (struct payload){.u32 = {marker}});
 }
 
 static void g1_abort_cycle(struct world *world, uint32_t server, struct heap *heap)

@@ -170,7 +170,7 @@ static void collect(struct world *world, uint32_t id)
     cpu_stop_world(world, id, SERVER_EVENT_COLLECTED);
     tcp_process_paused(world, id); /* the kernel goes on, the process hears of it later */
     for (uint32_t i = 0; i < plan.threads; i++)
-        cpu_run(world, id, plan.pause_ns, SERVER_EVENT_COLLECTED, NULL);
+        cpu_run_charged(world, id, plan.pause_ns, SERVER_EVENT_COLLECTED, (struct payload){0});
 }
 
 static void out_of_memory(struct world *world, uint32_t id)

@@ -10,12 +10,9 @@
 #include "sim/outbound/state.h"
 #include "sim/pool/pool_state.h"
 #include "sim/route/run_state.h"
-#include "sim/server/app/app.h"
 #include "sim/server/server_state.h"
 #include "sim/server/spring_log.h"
 #include "sim/sql/table.h"
-
-#define JSTACK_THREADS_SHOWN 40u /* This is the limit for each pool. */
 
 enum jstack_state { JSTACK_RUNNABLE, JSTACK_PARKED, JSTACK_TIMED_PARKED, JSTACK_SLEEPING };
 
@@ -28,8 +25,6 @@ struct jstack_dump {
     struct text *text;
     const struct world *world;
     uint32_t id;
-    char name[NAME_BYTES + 16]; /* The name of the current pool's threads, without their number. */
-    uint64_t count;             /* The threads of that pool so far. */
     uint64_t totals[JSTACK_SLEEPING + 1];
 };
 
@@ -164,135 +159,82 @@ static void jstack_append_route(const struct jstack_dump *dump, const struct run
                 run->origin.line + 1u);
 }
 
-/* `run` is the thread's run, or 0. */
-static void jstack_add_thread(struct jstack_dump *dump, bool is_numbered,
-                              struct jstack_frames frames, uint32_t run)
+/* Returns the frames of a thread without a job. Tomcat's acceptor parks at maxConnections. */
+static struct jstack_frames jstack_idle_frames(const struct world *world, uint32_t id,
+                                               enum thread_group group)
+{
+    const struct server *server = server_of(world, id);
+    if (group == THREADS_ACCEPTOR &&
+        server->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
+        return (struct jstack_frames){
+            JSTACK_PARKED, "org.apache.tomcat.util.threads.LimitLatch.countUpOrAwait", NULL};
+    if (group == THREADS_ACCEPTOR)
+        return (struct jstack_frames){JSTACK_RUNNABLE, "sun.nio.ch.Net.accept(Native Method)",
+                                      NULL};
+    if (group == THREADS_SCHEDULER)
+        return (struct jstack_frames){
+            JSTACK_TIMED_PARKED,
+            "java.util.concurrent.ScheduledThreadPoolExecutor$DelayedWorkQueue.take", NULL};
+    if (group == THREADS_REQUEST && server->loop_count != 0)
+        return (struct jstack_frames){JSTACK_RUNNABLE, "sun.nio.ch.EPoll.wait(Native Method)",
+                                      NULL};
+    if (group == THREADS_REQUEST && parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0)
+        return (struct jstack_frames){
+            JSTACK_RUNNABLE, "java.net.SocketInputStream.socketRead0(Native Method)", NULL};
+    return jstack_idle;
+}
+
+static void jstack_append_header(struct text *text, const struct jvm_thread *thread,
+                                 const char *priority, enum jstack_state state)
+{
+    text_printf(text, "\"%s\" %sos_prio=0 cpu=", thread->name, priority);
+    text_add_fixed(text, (int64_t)(thread->cpu_ns / (10 * US_NS)), 2);
+    text_printf(text, "ms nid=0x%x %s\n", thread->tid,
+                state == JSTACK_RUNNABLE ? "runnable" : "waiting on condition");
+}
+
+static void jstack_add_java_thread(struct jstack_dump *dump, const struct jvm_thread *thread)
 {
     static const char *const states[] = {"RUNNABLE", "WAITING (parking)", "TIMED_WAITING (parking)",
                                          "TIMED_WAITING (sleeping)"};
+    const struct world *world = dump->world;
+    const struct server *server = server_of(world, dump->id);
+    struct jstack_frames frames = jstack_idle_frames(world, dump->id, thread->group);
+    uint32_t run = 0;
+    if (thread->job != 0) {
+        run = job_at(world, server, thread->job)->run;
+        frames = jstack_job_frames(world, dump->id, job_at(world, server, thread->job));
+    } else if (thread->group == THREADS_SCHEDULER && server->runs.scheduled_run != 0) {
+        run = server->runs.scheduled_run;
+        frames = jstack_run_frames(world, run_at(world, dump->id, run));
+    }
+
     dump->totals[frames.state]++;
-    if (++dump->count > JSTACK_THREADS_SHOWN)
+    if (thread->tid == 0)
         return;
 
-    text_printf(dump->text, "\"%s", dump->name);
-    if (is_numbered)
-        text_add_u64(dump->text, dump->count);
-    text_printf(dump->text, "\" daemon prio=5\n   java.lang.Thread.State: %s\n",
-                states[frames.state]);
-
+    jstack_append_header(dump->text, thread, "daemon prio=5 ", frames.state);
+    text_printf(dump->text, "   java.lang.Thread.State: %s\n", states[frames.state]);
     if (frames.top != NULL)
         text_printf(dump->text, "\tat %s\n", frames.top);
     if (frames.library != NULL)
         text_printf(dump->text, "\tat %s\n", frames.library);
-    if (run != 0 && run_at(dump->world, dump->id, run)->origin.route != 0)
-        jstack_append_route(dump, run_at(dump->world, dump->id, run));
+    if (run != 0 && run_at(world, dump->id, run)->origin.route != 0)
+        jstack_append_route(dump, run_at(world, dump->id, run));
     else if (frames.top == NULL)
         text_add(dump->text, "\tat app.Handler.handle\n");
     text_add_char(dump->text, '\n');
 }
 
-static void jstack_begin_pool(struct jstack_dump *dump, const char *name)
+/* The JVM's own threads have neither a stack nor a Java state. */
+static void jstack_add_thread(void *user, const struct jvm_thread *thread)
 {
-    text_add(&TEXT(dump->name), name);
-    dump->count = 0;
-}
-
-static void jstack_begin_tomcat_pool(struct jstack_dump *dump, const char *suffix)
-{
-    text_printf(&TEXT(dump->name), "http-nio-%u-%s", app_listening_port(dump->world, dump->id),
-                suffix);
-    dump->count = 0;
-}
-
-static void jstack_add_job(struct jstack_dump *dump, const struct job *job)
-{
-    jstack_add_thread(dump, true, jstack_job_frames(dump->world, dump->id, job), job->run);
-}
-
-/* Adds the pool's busy threads, and then idle ones up to `size`. */
-static void jstack_add_pool(struct jstack_dump *dump, enum job_thread pool, uint64_t size,
-                            struct jstack_frames idle)
-{
-    const struct server *server = server_of(dump->world, dump->id);
-    for (uint32_t i = 1; i <= server->jobs.used; i++) {
-        const struct job *job = job_at(dump->world, server, i);
-        if (job->state != 0 && job->thread == pool)
-            jstack_add_job(dump, job);
-    }
-    while (dump->count < size)
-        jstack_add_thread(dump, true, idle, 0);
-}
-
-/* Tomcat's acceptor parks at maxConnections, and an OutOfMemoryError ends it. */
-static void jstack_add_acceptor(struct jstack_dump *dump)
-{
-    const struct server *server = server_of(dump->world, dump->id);
-    struct jstack_frames frames = {JSTACK_RUNNABLE, "sun.nio.ch.Net.accept(Native Method)", NULL};
-    if (server->heap.out != 0)
-        return;
-
-    if (server->loop_count != 0)
-        jstack_begin_pool(dump, "nioEventLoopGroup-boss");
-    else
-        jstack_begin_tomcat_pool(dump, "Acceptor");
-    if (server->connections >= parameter_get(dump->world, dump->id, SERVER_MAX_CONNECTIONS))
-        frames = (struct jstack_frames){
-            JSTACK_PARKED, "org.apache.tomcat.util.threads.LimitLatch.countUpOrAwait", NULL};
-    jstack_add_thread(dump, false, frames, 0);
-}
-
-static void jstack_add_scheduler(struct jstack_dump *dump)
-{
-    static const struct jstack_frames idle = {
-        JSTACK_TIMED_PARKED,
-        "java.util.concurrent.ScheduledThreadPoolExecutor$DelayedWorkQueue.take", NULL};
-    const struct runs *runs = runs_of(dump->world, dump->id);
-    if (runs->scheduled_route == 0 && runs->scheduled_run == 0)
-        return;
-
-    /* The broker's scheduler replaces Spring Boot's own, so it also runs @Scheduled methods. */
-    jstack_begin_pool(dump, server_of(dump->world, dump->id)->usual.stomp ? "MessageBroker-"
-                                                                          : "scheduling-");
-    if (runs->scheduled_run == 0) {
-        jstack_add_thread(dump, true, idle, 0);
-        return;
-    }
-
-    const struct run *run = run_at(dump->world, dump->id, runs->scheduled_run);
-    jstack_add_thread(dump, true, jstack_run_frames(dump->world, run), runs->scheduled_run);
-}
-
-static void jstack_add_loops(struct jstack_dump *dump)
-{
-    static const struct jstack_frames idle = {JSTACK_RUNNABLE,
-                                              "sun.nio.ch.EPoll.wait(Native Method)", NULL};
-    const struct server *server = server_of(dump->world, dump->id);
-    const struct loop *loops = arena_at(&dump->world->region, server->loops);
-    const bool is_webflux = parameter_get(dump->world, dump->id, SERVER_STACK) == STACK_WEBFLUX;
-
-    jstack_begin_pool(dump, is_webflux ? "reactor-http-nio-" : "nioEventLoopGroup-3-");
-    for (uint32_t i = 0; i < server->loop_count; i++) {
-        if (loops[i].busy != 0)
-            jstack_add_job(dump, job_at(dump->world, server, loops[i].busy));
-        else
-            jstack_add_thread(dump, true, idle, 0);
-    }
-}
-
-static void jstack_add_request_threads(struct jstack_dump *dump)
-{
-    static const struct jstack_frames reading = {
-        JSTACK_RUNNABLE, "java.net.SocketInputStream.socketRead0(Native Method)", NULL};
-    const uint64_t size = resident_threads(dump->world, dump->id);
-
-    if (server_of(dump->world, dump->id)->loop_count != 0) {
-        jstack_add_loops(dump);
-    } else if (parameter_get(dump->world, dump->id, SERVER_CONNECTION_THREADS) != 0) {
-        jstack_begin_pool(dump, "connection-");
-        jstack_add_pool(dump, THREAD_REQUEST, size, reading);
-    } else {
-        jstack_begin_tomcat_pool(dump, "exec-");
-        jstack_add_pool(dump, THREAD_REQUEST, size, jstack_idle);
+    struct jstack_dump *dump = user;
+    if (thread->group < THREADS_MARKER) {
+        jstack_add_java_thread(dump, thread);
+    } else if (thread->tid != 0) {
+        jstack_append_header(dump->text, thread, "", JSTACK_RUNNABLE);
+        text_add_char(dump->text, '\n');
     }
 }
 
@@ -301,14 +243,7 @@ void jstack_append(struct text *text, const struct world *world, uint32_t id)
     struct jstack_dump dump = {.text = text, .world = world, .id = id};
     text_add(text,
              "Full thread dump OpenJDK 64-Bit Server VM (17.0.15+6 mixed mode, sharing):\n\n");
-
-    jstack_add_acceptor(&dump);
-    jstack_add_scheduler(&dump);
-    jstack_begin_pool(&dump, "clientInboundChannel-");
-    jstack_add_pool(&dump, THREAD_INBOUND, stomp_pool_size(world, id, true), jstack_idle);
-    jstack_begin_pool(&dump, "clientOutboundChannel-");
-    jstack_add_pool(&dump, THREAD_OUTBOUND, stomp_pool_size(world, id, false), jstack_idle);
-    jstack_add_request_threads(&dump);
+    threads_visit(world, id, jstack_add_thread, &dump);
 
     const uint64_t runnable = dump.totals[JSTACK_RUNNABLE], waiting = dump.totals[JSTACK_PARKED],
                    timed = dump.totals[JSTACK_TIMED_PARKED] + dump.totals[JSTACK_SLEEPING];

@@ -40,17 +40,19 @@ static void jstack_lists_the_threads(void **unused)
                                     "rate=max connections=3 think=1h");
     plain_run_ms(world, 500);
     has(told(world, "tell web jstack"), "Full thread dump OpenJDK");
-    has(said, "\"http-nio-80-exec-3\" daemon prio=5\n   java.lang.Thread.State: RUNNABLE\n\tat "
-              "sun.nio.ch.SocketDispatcher.read0(Native Method)\n");
+    has(said, "\"http-nio-80-exec-3\" daemon prio=5 os_prio=0 cpu=");
+    has(strstr(said, "exec-3"), " runnable\n   java.lang.Thread.State: RUNNABLE\n\tat "
+                                "sun.nio.ch.SocketDispatcher.read0(Native Method)\n");
     has(said, "4 threads: 4 RUNNABLE, 0 WAITING, 0 TIMED_WAITING\n");
     plain_run_ms(world, 2000);
     has(told(world, "tell web jstack"), "LinkedBlockingQueue.take");
     has(said, "4 threads: 1 RUNNABLE, 3 WAITING, 0 TIMED_WAITING\n");
     plain_say(world, "set web maxConnections=3");
     has(told(world, "tell web jstack"),
-        "\"http-nio-80-Acceptor\" daemon prio=5\n   java.lang.Thread.State: WAITING "
-        "(parking)\n\tat "
-        "org.apache.tomcat.util.threads.LimitLatch.countUpOrAwait\n");
+        "\"http-nio-80-Acceptor\" daemon prio=5 os_prio=0 cpu=0.00ms nid=0x");
+    has(said, " waiting on condition\n   java.lang.Thread.State: WAITING "
+              "(parking)\n\tat "
+              "org.apache.tomcat.util.threads.LimitLatch.countUpOrAwait\n");
     plain_close(world);
 }
 

@@ -53,7 +53,8 @@ void job_detect_log(struct job *job)
 {
     struct shell *shell = job->shell;
     shell->prints_log = word_listed(job_word(job, 0), "tail journalctl");
-    for (unsigned i = 1; shell->prints_log && i < job->words.count; i++)
+    for (unsigned i = 1; shell->prints_log && !shell->redirection.machine && i < job->words.count;
+         i++)
         shell->follows |= is_follow_option(job_word(job, i));
 }
 
@@ -76,6 +77,7 @@ void run_sleep(struct job *job)
                    NULL);
     } else {
         job_print(job, "", NULL, NULL);
+        job->shell->elapsed_ns = duration_ns;
         if (duration_ns > job->shell->line_ns)
             job->shell->delay_ns = duration_ns - job->shell->line_ns;
     }

@@ -44,9 +44,12 @@ bool shell_next(struct shell *shell, struct text *line)
 {
     const char *at = shell->rest;
     text_clear(line);
+    timer_add_step(shell);
     if (step_is_pending(shell))
         return !shell_is_asking(shell);
     shell_cancel_step(shell);
+    if (!shell_is_editing(shell) && epilogue_schedule(shell))
+        return true;
     if (shell_editor_finish_command(shell))
         return false;
     while (*at && *at == (shell->failed ? '&' : '|'))

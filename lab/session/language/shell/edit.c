@@ -103,7 +103,36 @@ static void edit_upload_part(struct job *job)
         command_of(&job->words, "edit", upload->path, "1", EDIT_ALL_LINES, NULL);
         word_append(&job->words, escaped, true);
         word_append(&job->words, EDIT_SWAP_FILE, false);
+        upload->contents[0] = '\0'; /* A `> FILE` would take it for the program's output. */
     }
+    run_tool(job);
+}
+
+static void edit_append_part(struct job *job)
+{
+    struct shell_upload *upload = &job->shell->upload;
+    char escaped[COMMAND_BYTES];
+    const char *rest = upload->contents + upload->sent_bytes;
+    upload->sent_bytes += edit_escape(&TEXT_CLEARED(escaped), rest, strlen(rest));
+
+    command_of(&job->words, "edit", upload->path, "end", NULL);
+    word_append(&job->words, escaped, true);
+    if (upload->contents[upload->sent_bytes] != '\0')
+        job_then(job, edit_append_part);
+    run_tool(job);
+}
+
+void edit_save_long(struct job *job, bool appends)
+{
+    job->shell->upload.sent_bytes = 0;
+    if (appends && job_has_file(job, job->shell->upload.path)) {
+        edit_append_part(job);
+        return;
+    }
+
+    command_of(&job->words, "edit", job->shell->upload.path, "1", EDIT_ALL_LINES, NULL);
+    word_append(&job->words, "", true);
+    job_then(job, edit_append_part);
     run_tool(job);
 }
 
@@ -160,7 +189,7 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
 
     struct shell_upload *upload = &job->shell->upload;
     job_resolve_path(job, name, &TEXT_CLEARED(upload->path));
-    if (edited->cut || edited->used > TEXT_FILE_BYTES_MAX) {
+    if (edited->cut || edited->used > TEXT_FILE_BYTES_MAX || strlen(old) == CONFIG_TEXT_BYTES - 1) {
         const bool is_redis = config_files_find(job->world, job->machine, upload->path) != 0;
         job_reject(job, "The edit is too large. This file may have at most {0} bytes here",
                    "변경 내용이 너무 큽니다. 여기서는 이 파일의 크기가 최대 {0}바이트입니다",

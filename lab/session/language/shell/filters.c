@@ -246,6 +246,7 @@ void shell_filter(struct shell *shell, struct text *text)
         text->used--; /* wc prints the file name, which is cat's last argument. */
         text_printf(text, "%s\n", strrchr(shell->line, ' '));
     }
-    if (shell->discards_output)
+    redirection_collect(shell, text->at);
+    if (shell->discards_output && !shell->redirection.also_prints)
         text_clear(text);
 }

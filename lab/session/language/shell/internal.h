@@ -94,6 +94,25 @@ bool pipeline_parse_rest(struct job *job, const char *rest, bool remote);
 bool job_copies_input(const struct job *job); /* True for `cat` with a here-document. */
 void run_echo(struct job *job);
 
+/* --- epilogue.c: `> FILE` and `time` ---------------------------------------------------------- */
+
+/* Sends the job's output to a file. Returns false if the job has ended with an error. */
+bool redirection_begin(struct job *job, const char *name, bool appends, bool also_prints);
+/* Collects output for the file, if there is one. */
+void redirection_collect(struct shell *shell, const char *output);
+/* Starts the timer if the job begins with `time`, and removes that word. */
+void timer_begin(struct job *job);
+/* Adds the time of the step that has just ended. */
+void timer_add_step(struct shell *shell);
+/* Makes the epilogue's next part the pending step. Returns false if none is left. */
+bool epilogue_schedule(struct shell *shell);
+
+/* --- login.c ---------------------------------------------------------------------------------- */
+
+void login_enter(struct shell *shell, const char *host);
+/* Returns to the last login whose host still responds. */
+void login_leave(struct job *job);
+
 /* --- filters.c -------------------------------------------------------------------------------- */
 
 bool filter_has_file(const struct job *job); /* True for a line such as `grep -i x FILE`. */
@@ -141,6 +160,8 @@ bool grep_apply(const struct shell_filter *grep, struct line *lines, size_t coun
 
 bool edit_open(struct job *job, const char *name, bool may_create, struct text *text);
 void edit_save(struct job *job, const char *name, const char *old, const struct text *edited);
+/* Saves the upload, which may be too long for edit_save. */
+void edit_save_long(struct job *job, bool appends);
 
 /* --- sed.c ------------------------------------------------------------------------------------ */
 

@@ -15,7 +15,7 @@ static bool mysql_word_is(const char *word, const char *list)
 
 bool word_starts_sql(const char *word)
 {
-    return mysql_word_is(word, "show select use kill");
+    return mysql_word_is(word, "show select use kill desc describe explain");
 }
 
 static void mysql_send(struct job *job, uint32_t id, const char *statement)

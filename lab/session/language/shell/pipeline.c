@@ -27,7 +27,22 @@ static const char *append_unescaped(struct text *text, const char *at)
     return at + (letter ? 2 : 1);
 }
 
-/* The format repeats while arguments remain. Only %s is supported. */
+/* A thread dump shows the ids of `top -H` in hexadecimal. */
+static bool append_printf_argument(struct text *text, char conversion, const char *argument)
+{
+    uint32_t number = 0;
+    if (conversion == 's')
+        text_add(text, argument);
+    else if (conversion == 'd' && word_parse_number(argument, &number))
+        text_add_u64(text, number);
+    else if (conversion == 'x' && word_parse_number(argument, &number))
+        text_printf(text, "%x", number);
+    else
+        return false;
+    return true;
+}
+
+/* The format repeats while arguments remain. Only %s, %d and %x are supported. */
 static bool append_printf_output(struct text *text, const struct job *job)
 {
     unsigned next = 2;
@@ -37,9 +52,8 @@ static bool append_printf_output(struct text *text, const struct job *job)
                 at = append_unescaped(text, at);
                 continue;
             }
-            if (at[1] != 's')
+            if (!append_printf_argument(text, at[1], job_word(job, next++)))
                 return false;
-            text_add(text, job_word(job, next++));
             at += 2;
         }
     } while (next > 2 && next < job->words.count);
@@ -100,11 +114,10 @@ void run_echo(struct job *job)
 
 static bool reject_redirection(struct job *job)
 {
-    job_reject(
-        job, "Only these redirections are supported: {0}",
-        "리다이렉션은 다음 형식만 지원합니다: {0}",
-        "echo 'LINE' >> FILE, echo 'LINE' | tee -a FILE, cat > FILE <<'EOF', COMMAND > /dev/null",
-        NULL);
+    job_reject(job, "Only these redirections are supported: {0}",
+               "리다이렉션은 다음 형식만 지원합니다: {0}",
+               "COMMAND > FILE, COMMAND >> FILE, COMMAND | tee [-a] FILE, cat > FILE <<'EOF', 2>&1",
+               NULL);
     return false;
 }
 
@@ -123,8 +136,19 @@ static void take_here_document(struct job *job)
     }
 }
 
-/* Turns `echo TEXT >> FILE` into `tee -a FILE` with TEXT as its input. Returns false after an
- * error. */
+/* The file is written after the program has ended, so the owner must call shell_next. Without an
+ * operand, cat would read the terminal. */
+static bool redirect_output(struct job *job, const char *path, bool appends, bool also_prints)
+{
+    if (!job->shell->allows_lists || job->shell->redirection.machine ||
+        (!job->is_piped && job->words.count == 1 && strcmp(job_word(job, 0), "cat") == 0))
+        return reject_redirection(job);
+    job->is_piped = true;
+    return redirection_begin(job, path, appends, also_prints);
+}
+
+/* Handles `> FILE`. It turns `echo TEXT >> FILE` into `tee -a FILE` with TEXT as its input. Returns
+ * false after an error. */
 static bool parse_redirection(struct job *job)
 {
     take_here_document(job);
@@ -133,15 +157,18 @@ static bool parse_redirection(struct job *job)
         const char *word = command_word(&words, i), *path = command_word(&words, i + 1);
         if (words.words[i].quoted)
             continue;
-        if (strcmp(word, "<") == 0 || strncmp(word, "<<", 2) == 0)
+        if (word_listed(word, "< 2>") || strncmp(word, "<<", 2) == 0)
             return reject_redirection(job);
         /* A final `>` is an argument, as in XREADGROUP. */
         if (!word_listed(word, "> >>") || i + 1 == words.count)
             continue;
         bool is_discarded = strcmp(path, "/dev/null") == 0;
-        if (i + 2 != words.count || (!is_discarded && !is_text_source(job)))
+        if (i + 2 != words.count)
             return reject_redirection(job);
+        const bool is_text = is_text_source(job);
         job->words.count = (uint16_t)i;
+        if (!is_discarded && !is_text)
+            return redirect_output(job, path, word[1] != 0, false);
         job->shell->discards_output = true;
         if (is_discarded)
             return true;
@@ -162,6 +189,17 @@ static void skip_plain_sudo(struct job *job)
         job_skip(job, 1);
 }
 
+static bool parse_tee_stage(struct job *stage)
+{
+    const bool appends = word_listed(job_word(stage, 1), "-a --append");
+    if (!parse_redirection(stage))
+        return false;
+    if (stage->words.count != 2u + appends)
+        return reject_redirection(stage);
+    return redirect_output(stage, job_word(stage, 1u + appends), appends,
+                           !stage->shell->discards_output);
+}
+
 /* Adds the command after a `|` as a filter, or runs it on echo's text. */
 static bool parse_pipeline_stage(struct job *job, struct job *stage)
 {
@@ -169,9 +207,11 @@ static bool parse_pipeline_stage(struct job *job, struct job *stage)
     const char *program = job_word(stage, 0);
     if (!is_text_source(job) || job->shell->filter_count ||
         !word_listed(program, "socat nc tee ssh sudo redis-cli")) {
-        if (strcmp(program, "tee") == 0)
+        if (job->shell->redirection.machine)
             return reject_redirection(job);
-        job->is_piped = true;
+        job->is_piped = stage->is_piped = true;
+        if (strcmp(program, "tee") == 0)
+            return parse_tee_stage(stage);
         return parse_redirection(stage) && job_expand(stage) && filter_parse(stage);
     }
     if (!job_expand(job) || !produce_input(job))
@@ -209,6 +249,7 @@ bool pipeline_parse(struct job *job, const char *line, bool remote)
     const char *rest = shell_split(&job->words, line);
     if (!remote)
         job->shell->kill_at_ns = 0;
+    timer_begin(job);
     skip_plain_sudo(job);
     return (!rest || parse_redirection(job)) && pipeline_parse_rest(job, rest, remote);
 }

@@ -128,8 +128,7 @@ static void run_ssh(struct job *job, unsigned hops)
         job_skip(job, at + 1);
         remote_run(job, hops);
     } else if (job->shell->home[0]) {
-        snprintf(job->shell->host, NAME_BYTES, "%s", job_name(job, job->machine));
-        shell_reset_environment(job->shell);
+        login_enter(job->shell, job_name(job, job->machine));
         job_print(job, "", NULL, NULL);
     } else {
         snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
@@ -295,6 +294,7 @@ static void run_timeout(struct job *job, unsigned hops)
     shell->kill_at_ns = job->world->now_ns + limit_ns;
 
     if (shell->action == SHELL_PRINT && shell->delay_ns > limit_ns) {
+        shell->elapsed_ns = 0;
         shell->delay_ns = limit_ns;
         shell->output[0] = 0;
         shell->failed = true;
@@ -303,6 +303,7 @@ static void run_timeout(struct job *job, unsigned hops)
 
 static void job_run(struct job *job, unsigned hops)
 {
+    timer_begin(job);
     if (!word_listed(job_word(job, 0), "ssh sudo timeout watch sh bash for while until if") &&
         !job_expand(job))
         return;
@@ -404,6 +405,8 @@ static bool is_shell_command(const struct job *job, const char *line)
     if (strcmp(name, "watch") == 0) /* The lab's `run_watch` takes metrics. */
         return next[0] == '-' || shell_has_program(next) || strchr(next, ' ') ||
                (job->machine && basic_is_known(next));
+    if (strcmp(name, "time") == 0 && job->shell->allows_lists && shell_has_program(next))
+        return true;
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
     return job->machine || (job->shell->next_history_line && word_listed(name, "history clear")) ||
@@ -444,24 +447,21 @@ void job_lose_connection(struct job *job)
     struct shell *shell = job->shell;
     job_print(job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
     shell_interrupt(shell); /* The rest of the line must not run on another host. */
-    if (job->machine != component_find(job->world, shell->host))
-        return;
-    text_add(&TEXT(shell->host), strcmp(shell->host, shell->home) != 0 ? shell->home : "");
-    shell_reset_environment(shell);
+    if (job->machine == component_find(job->world, shell->host))
+        login_leave(job);
 }
 
 static void log_out(struct job *job)
 {
     struct shell *shell = job->shell;
-    if (strcmp(shell->host, shell->home) == 0) {
+    if (strcmp(shell->host, shell->home) == 0 && !shell->caller_count) {
         job_reject(job, "This is your login shell on {0}. Use `ssh HOST` to work on another host",
                    "{0}의 로그인 셸입니다. 다른 호스트에서 작업하려면 `ssh HOST`를 입력하세요",
                    shell->host, NULL);
         return;
     }
     job_print(job, "logout\nConnection to {0} closed.", shell->host, NULL);
-    memcpy(shell->host, shell->home, sizeof shell->host);
-    shell_reset_environment(shell);
+    login_leave(job);
     shell->failed = false;
 }
 
@@ -509,6 +509,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     if (!job.machine || component_at(world, job.machine)->kind != KIND_MACHINE) {
         job.machine = 0; /* The host was removed, or the run was rewound. */
         shell->host[0] = 0;
+        shell->caller_count = 0;
     }
     if (!job.machine && !shell->allows_lists)
         shell_reset_environment(shell);
@@ -516,7 +517,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     shell->output[0] = shell->login[0] = 0;
     shell->failed = shell->is_stderr = false;
     shell->clears_screen = shell->prints_log = shell->follows = false;
-    shell->delay_ns = shell->exit_status = 0;
+    shell->delay_ns = shell->elapsed_ns = shell->exit_status = 0;
     shell->unreached = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (edits) {
@@ -526,6 +527,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
         step_resume(&job, line);
     } else {
         shell_cancel_step(shell);
+        shell_cancel_epilogue(shell);
         shell->rest[0] = shell->file_filter[0] = 0;
         shell->filter_count = 0;
         shell->has_match = shell->discards_output = false;
@@ -539,6 +541,10 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
                        "명령에 쓸 수 없는 문자가 있습니다", NULL, NULL);
         }
     }
-    if (shell->discards_output && !shell->failed && shell->action != SHELL_REJECT)
+    if (shell->discards_output && !shell->failed && shell->action != SHELL_REJECT &&
+        !shell->redirection.also_prints) {
+        if (shell->action == SHELL_PRINT)
+            redirection_collect(shell, shell->output);
         shell->output[0] = 0;
+    }
 }

@@ -12,6 +12,7 @@
 #define FILTERS_MAX       8
 #define FIELDS_MAX        8
 #define FIELD_LINE_NUMBER (UINT32_MAX - 1)
+#define CALLERS_MAX       8
 #define PATTERN_BYTES     200
 #define SHELL_POLL_NS     (20 * MS_NS) /* How often an owner checks shell_is_blocked. */
 
@@ -70,8 +71,27 @@ struct shell_step {
 
 /* A file that is too long for one lab command, and is being saved in parts. */
 struct shell_upload {
-    char path[160], contents[8192];
+    char path[160], contents[OUTPUT_FILE_BYTES_MAX + 1];
     size_t sent_bytes;
+};
+
+/* A `> FILE`. The output collects in the upload, and is saved when the program has ended. */
+struct shell_redirection {
+    uint32_t machine; /* This is 0 unless output is being collected. */
+    bool appends, also_prints, is_too_long;
+    char path[160];
+};
+
+/* The `time` before a pipeline. */
+struct shell_timer {
+    bool is_running, is_portable;
+    uint64_t elapsed_ns;
+};
+
+/* A login that waits for an `ssh HOST` to end. */
+struct shell_caller {
+    char host[NAME_BYTES], directory[128];
+    uint32_t file_limits[2];
 };
 
 /* The connection of redis-cli, which reconnects for each command. */
@@ -94,7 +114,10 @@ struct mysql_connection {
 struct shell {
     /* The host that the user is logged in to, or "" for the user's workstation. */
     char host[NAME_BYTES];
-    char home[NAME_BYTES]; /* The host that `exit` returns to, or "" for the workstation. */
+    char home[NAME_BYTES]; /* The host of the first login, or "" for the workstation. */
+    struct shell_caller callers[CALLERS_MAX]; /* `exit` returns to the last, or else to `home`. */
+    uint32_t caller_count;
+    bool forgets_callers; /* The line was stored by 0.14.0 or earlier, whose `exit` went home. */
     struct redis_connection redis;
     struct mysql_connection mysql;
     struct shell_upload upload;
@@ -119,6 +142,7 @@ struct shell {
     char line[COMMAND_BYTES];
     char output[2048]; /* With SHELL_EXECUTE, a remark to print before the output, or "". */
     uint64_t delay_ns;
+    uint64_t elapsed_ns; /* How long the program itself took, if that is longer than delay_ns. */
     /* The host or server to which a client could not connect, or 0, and its reachability_status. */
     uint32_t unreached, unreached_status;
     uint64_t kill_at_ns; /* When `timeout` ends the command, or 0. */
@@ -138,6 +162,12 @@ struct shell {
     bool discards_output;     /* The output is redirected. */
     char input[1002];         /* The text that echo pipes to the program. */
     struct shell_step step;
+    struct shell_redirection redirection;
+    struct shell_timer timer;
+    struct {
+        bool failed;
+        uint8_t exit_status;
+    } outcome; /* The program's result, while its output is saved or its time is printed. */
 };
 
 /* Translates one line and leaves a lab command unchanged. Does not modify the world. */
@@ -157,6 +187,8 @@ bool shell_has_failed(const struct shell *shell);
 /* Takes the rest of the last line, starting at the command that runs next. Returns false if no
  * command does. The line is empty if a program continues, and must be translated all the same. */
 bool shell_next(struct shell *shell, struct text *line);
+/* Returns true if shell_next has yet to save the last command's output or to print its time. */
+bool shell_has_epilogue(const struct shell *shell);
 /* Returns true while the last command waits. The owner advances the clock until it returns
  * false, and then calls shell_next. Every wait has a timeout. */
 bool shell_is_blocked(struct shell *shell, const struct world *world);
@@ -174,6 +206,8 @@ static inline bool shell_in_client(const struct shell *shell)
 }
 /* Drops the remaining steps of a program whose lab command did not run. */
 void shell_cancel_step(struct shell *shell);
+/* Drops the `> FILE` and the `time` of a command that did not finish. */
+void shell_cancel_epilogue(struct shell *shell);
 /* Drops the lines of an incomplete command. */
 void shell_discard_input(struct shell *shell);
 /* Ends the running program and drops the rest of its line, as Ctrl-C does. */

@@ -58,10 +58,12 @@ void step_resume(struct job *job, const char *answer)
         resumed.input = answer;
     else if (step.has_input)
         resumed.input = step.input;
-    if (step_can_run(&step, job->world))
+    if (step_can_run(&step, job->world)) {
         step.run(&resumed);
-    else
-        job_print(job, "Terminated", NULL, NULL);
+        return;
+    }
+    job_print(job, "Terminated", NULL, NULL);
+    shell_cancel_epilogue(job->shell);
 }
 
 bool shell_is_blocked(struct shell *shell, const struct world *world)
@@ -69,16 +71,20 @@ bool shell_is_blocked(struct shell *shell, const struct world *world)
     struct shell_step *step = &shell->step;
     if (!step->timeout_ns || shell->failed || shell->action == SHELL_REJECT)
         return false;
+    if (!step->deadline_ns)
+        step->deadline_ns = world->now_ns + step->timeout_ns;
+
+    const uint64_t began_ns = step->deadline_ns - step->timeout_ns;
     if (shell->kill_at_ns && world->now_ns >= shell->kill_at_ns) {
         shell_cancel_step(shell);
         shell->failed = true;
-        return false;
-    }
-    if (!step->deadline_ns)
-        step->deadline_ns = world->now_ns + step->timeout_ns;
-    if (world->now_ns >= step->deadline_ns || !step_can_run(step, world) ||
-        (step->is_done && step->is_done(world, step->subject)))
+    } else if (world->now_ns >= step->deadline_ns || !step_can_run(step, world) ||
+               (step->is_done && step->is_done(world, step->subject))) {
         step->timeout_ns = 0;
+    }
+
+    if (!step->timeout_ns && world->now_ns > began_ns)
+        shell->timer.elapsed_ns += world->now_ns - began_ns;
     return step->timeout_ns != 0;
 }
 
@@ -117,6 +123,7 @@ void shell_interrupt(struct shell *shell)
     shell->remote_machine = 0;
     shell->editor.is_open = false;
     shell_cancel_step(shell);
+    shell_cancel_epilogue(shell);
     shell->redis = (struct redis_connection){0};
     shell->mysql = (struct mysql_connection){0};
     shell->rest[0] = 0;

@@ -33,6 +33,12 @@ static const char *read_shell_word(struct text *word, const char *at, const char
                                    uint16_t *quoted)
 {
     char open_quote = 0;
+    if (strncmp(at, "2>", 2) == 0 && *operators) { /* Here the digit is no argument. */
+        text_add(word, "2>");
+        return at + 2;
+    }
+    if (strncmp(at, "1>", 2) == 0 && *operators)
+        at++;
     if (*at == '>' && *operators) { /* A redirection operator is a word of its own. */
         text_add(word, at[1] == '>' ? ">>" : ">");
         return at + (at[1] == '>' ? 2 : 1);

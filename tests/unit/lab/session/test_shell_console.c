@@ -62,7 +62,7 @@ static void expansions_match_bash_within_their_limits(void **state)
         {"for n in 1; do for m in 2; do true; done; done", "!A loop takes*"},
         {"redis-cli del $KEY", "!Only *"},
         {"cat <<EOF", "!Only these redirections*"},
-        {"redis-cli info > out", "!Only these redirections*"},
+        {"redis-cli info 2> out", "!Only these redirections*"},
         {"sudo emacs /etc/redis/redis.conf", "!`emacs` is not simulated. Use: nano*"},
         {"redis-server s.conf --sentinel", "!*systemctl start redis-sentinel"},
         {"systemclt status", "!*Did you mean `systemctl`?"}};

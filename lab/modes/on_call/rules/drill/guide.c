@@ -153,7 +153,10 @@ static bool drill_advice_is_futile(const struct drill *drill)
     if (drill->repeats < 2 || drill_busy(drill) || !drill_can_undo(drill))
         return false;
     drill_next_command_add(drill, &TEXT_CLEARED(command));
-    return strcmp(command, drill->line.text) == 0 && drill->line.uses_shell;
+
+    /* Each `exit` of several nested logins makes progress. */
+    return strcmp(command, drill->line.text) == 0 && drill->line.uses_shell &&
+           (strcmp(command, "exit") != 0 || drill->line.is_refused);
 }
 
 void drill_refresh(struct drill *drill)

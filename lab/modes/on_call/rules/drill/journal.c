@@ -34,13 +34,15 @@ void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const
 void drill_journal_append_line(struct drill *drill, const char *line)
 {
     /* The editor's commands act on a buffer that was typed outside the console. */
-    const struct shell *shell = drill_shell(drill);
+    struct shell *shell = drill_shell(drill);
     if (shell_is_editing(shell) && shell->editor.is_modified)
         drill_journal_append(drill, DRILL_INPUT_MODIFIED_BUFFER, shell->editor.text);
     else if (shell_is_editing(shell))
         drill_journal_append(drill, DRILL_INPUT_BUFFER, shell->editor.text);
 
-    drill_journal_append(drill, DRILL_INPUT_LINE, line);
+    shell->forgets_callers = drill->replays_old_line;
+    drill_journal_append(drill, drill->replays_old_line ? DRILL_INPUT_OLD_LINE : DRILL_INPUT_LINE,
+                         line);
 }
 
 const struct text *drill_journal_get(const struct drill *drill)
@@ -79,9 +81,12 @@ static void drill_journal_apply(struct drill *drill, const struct drill_input *i
     struct shell_editor *editor = &drill_shell(drill)->editor;
     switch (input->kind) {
     case DRILL_INPUT_LINE:
+    case DRILL_INPUT_OLD_LINE:
         /* In another version, the previous command may take longer than it did. */
         drill_advance_until_ready(drill);
+        drill->replays_old_line = input->kind == DRILL_INPUT_OLD_LINE;
         drill_submit_line(drill, input->text);
+        drill->replays_old_line = false;
         break;
     case DRILL_INPUT_CANCEL:
         drill_cancel(drill);
