@@ -44,7 +44,7 @@ bool nginx_file_include(struct nginx_file *file, const char *pattern)
 
     file->import->file = outer;
     variables_free(&files);
-    return is_found;
+    return (file->include_inline && file->include_inline(file, pattern)) || is_found;
 }
 
 static bool include_imported_files(struct nginx_conf *conf, const char *pattern)

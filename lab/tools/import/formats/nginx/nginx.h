@@ -24,6 +24,9 @@ struct nginx_file {
     /* Adds the files that an `include` matches, each with its path as the `value`. Returns false
      * if they are not available to the import. */
     bool (*find)(void *user, const char *pattern, struct variables *files);
+    /* Parses the matching files whose text is in another file, and returns whether there is one.
+     * May be NULL. */
+    bool (*include_inline)(struct nginx_file *file, const char *pattern);
     void *user;
     const struct variables *environment; /* The variables for NAME.template files. May be NULL. */
     struct nginx_conf conf;

@@ -3,6 +3,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/spring/clients.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
@@ -127,6 +128,32 @@ static bool has_unread_settings(const struct compose_service *service)
            (service->spring && service->spring->unread_source.file);
 }
 
+/* The port may be missing from the address, or be set in a file of the server, so the only service
+ * of the right kind also fits. Returns -1 if there is none. */
+static int find_in_shared_network(const struct compose *compose,
+                                  const struct compose_service *caller,
+                                  const struct backend *backend, struct address address)
+{
+    const struct compose_service *member = network_find_shared(compose, caller, address.host);
+    if (!member)
+        return -1;
+
+    int found = network_resolve(compose, caller, address);
+    if (found >= 0 && is_of_kind(&compose->services[found], backend))
+        return found;
+
+    found = -1;
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        if (!is_of_kind(&compose->services[i], backend) ||
+            !network_is_shared(compose, member, &compose->services[i]))
+            continue;
+        if (found >= 0)
+            return -1;
+        found = (int)i;
+    }
+    return found;
+}
+
 /* Connects the caller to the backend at an address. A host name without a dot can only be
  * resolved inside the deployment, so it is matched to a local service, as is an unresolved
  * placeholder. */
@@ -136,8 +163,10 @@ static void connect_backend(struct compose *compose, struct compose_service *cal
 {
     const struct address address = address_parse(text);
     bool is_remote = strchr(address.host, '.') && !host_is_local(address.host);
-    int found = compose_find(compose, address.host, strlen(address.host));
+    int found = find_in_shared_network(compose, caller, backend, address);
     uint32_t flags = USE_NAMES;
+    if (found < 0)
+        found = compose_find(compose, address.host, strlen(address.host));
     /* A JDBC URL reveals that a service with a custom image name is really a database. */
     if (found >= 0 && backend->driver && compose->services[found].type == PART_SERVER &&
         !compose->services[found].spring && !compose->services[found].jvm)

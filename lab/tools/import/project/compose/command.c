@@ -88,6 +88,30 @@ static struct flag *read_container_words(const struct compose *compose,
                         : read_entrypoint_and_command(compose, service, count);
 }
 
+/* In `sh -c SCRIPT NAME ARGUMENT...`, "$@" stands for the arguments. `name` may be `end`. This
+ * frees the script, and returns a new one. */
+static char *expand_script_arguments(char *script, const struct flag *name, const struct flag *end)
+{
+    char *expanded;
+    size_t bytes;
+    FILE *to = or_abort(open_memstream(&expanded, &bytes));
+    for (const char *at = script; *at;) {
+        const size_t quotes = strncmp(at, "\"$@\"", 4) == 0;
+        if (strncmp(at + quotes, "$@", 2) != 0) {
+            fputc(*at++, to);
+            continue;
+        }
+
+        at += 2 + 2 * quotes;
+        for (ptrdiff_t i = 1; i < end - name; i++)
+            fprintf(to, strchr(name[i].text, '\'') ? " \"%s\"" : " '%s'", name[i].text);
+    }
+    if (fclose(to) != 0)
+        abort();
+    free(script);
+    return expanded;
+}
+
 char *compose_shell_script(const struct compose *compose, const struct compose_service *service)
 {
     uint32_t count;
@@ -102,6 +126,8 @@ char *compose_shell_script(const struct compose *compose, const struct compose_s
         const char *source = option ? option + strlen(flags[index - 1].text) : flags[index].text;
         char *expanded = variables_expand(&container, source);
         script = expanded ? expanded : xstrdup(source);
+        if (!service->pod)
+            script = expand_script_arguments(script, flags + index + 1, flags + count);
     }
     flags_free(flags, count);
     return script;

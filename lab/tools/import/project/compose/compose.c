@@ -8,6 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/spring/chat.h"
 #include "lab/tools/import/project/spring/applications.h"
 #include "lab/tools/import/project/compose/backends.h"
@@ -126,6 +127,8 @@ static void collect_unread_keys(const struct compose *compose,
         const char *key = yaml_key(yaml, i);
         if (!key || import_has_word(key, "<<|deploy|resources|limits|restart_policy"))
             collect_unread_keys(compose, service, i, depth + 1, names);
+        else if (strcmp(key, "network_mode") == 0 && network_owner(compose, service) != service)
+            continue;
         else if (!is_read(service, key) && !import_has_word(names->buffer + names->begin, key))
             add_to_name_list(names, key);
     }

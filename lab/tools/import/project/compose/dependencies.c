@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/spring/applications.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 
@@ -80,6 +81,17 @@ bool compose_is_named(const struct compose *compose, const char *text, uint32_t 
     return false;
 }
 
+/* `named` is the service with the name before the port, or -1. An app's own port is no dependency.
+ */
+static int find_host_and_port(const struct compose *compose, const struct compose_service *service,
+                              const char *host, size_t bytes, int named)
+{
+    struct address address = {.port = strtoul(host + bytes + 1, NULL, 10)};
+    text_add_bytes(&TEXT(address.host), host, bytes);
+    const int found = network_resolve(compose, service, address);
+    return found == service - compose->services ? named : found;
+}
+
 bool compose_use_named_hosts(struct compose *compose, struct compose_service *service,
                              const char *text, bool accepts_bare_word, uint32_t flags,
                              struct source_line source)
@@ -98,6 +110,8 @@ bool compose_use_named_hosts(struct compose *compose, struct compose_service *se
         int found = bytes > 0 && !user && (has_prefix || port || word)
                         ? compose_find(compose, at, bytes)
                         : -1;
+        if (bytes > 0 && bytes < HOST_BYTES && !user && port)
+            found = find_host_and_port(compose, service, at, bytes, found);
         compose_use_add(compose, service, found, flags, source);
         any = any || found >= 0;
         at += bytes > 0 ? bytes : 1;
@@ -219,7 +233,7 @@ static void read_proxy_backends(struct compose *compose, struct compose_service 
     compose_nginx_read(compose, service);
     for (uint32_t i = 0; service->nginx && i < service->nginx->server_count; i++) {
         const char *address = service->nginx->servers[i].address;
-        compose_use_add(compose, service, compose_find(compose, address, strcspn(address, ":")),
+        compose_use_add(compose, service, network_resolve(compose, service, address_parse(address)),
                         USE_NAMES,
                         (struct source_line){service->nginx->servers[i].directive->file,
                                              service->nginx->servers[i].directive->line});
@@ -465,6 +479,7 @@ static void read_declared_dependencies(struct compose *compose, struct compose_s
 void uses_read(struct compose *compose)
 {
     uint32_t declared = compose->service_count;
+    network_omit_placeholders(compose);
     guess_dockerfile(compose);
     compose_jobs_find(compose);
     for (unsigned pass = 0; pass < 3; pass++)
@@ -481,6 +496,7 @@ void uses_read(struct compose *compose)
                 guess_gateway_targets(compose, service);
             document_leave(compose, previous_file);
         }
+    network_assign_published_ports(compose);
     for (uint32_t i = 0; i < declared; i++) {
         compose_start_order_drop(compose, &compose->services[i]);
         drop_idle_color(compose, i);

@@ -275,6 +275,9 @@ struct compose_mount *compose_mount_inline(struct compose_service *service, cons
 const struct compose_mount *compose_inline_next(const struct compose_service *service,
                                                 const char *pattern,
                                                 const struct compose_mount *after);
+/* Returns a mount's inline text after empty lines, so that each line has the number that it has in
+ * the YAML file. The caller frees it. */
+char *compose_inline_text(const struct compose_mount *mount);
 void mounts_free(struct compose_service *service);
 /* Maps a path in the container to the mounted file on the host. The caller frees the result.
  * Returns NULL if there is no such file. */

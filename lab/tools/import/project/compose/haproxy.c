@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/compose/world.h"
 #include "lab/tools/import/formats/haproxy/file.h"
@@ -71,7 +72,7 @@ static void check_unknown_backend(const struct compose *compose,
         struct haproxy_component *component = &site->components[site->component_count++];
         component->is_unreachable = true;
         memcpy(component->address, server->address, sizeof component->address);
-    } else if (compose_find(compose, server->address, strcspn(server->address, ":")) < 0) {
+    } else if (network_resolve(compose, balancer, address_parse(server->address)) < 0) {
         import_assume(import,
                       tr(import->language,
                          "The backend %s of %s matches no service, so the model adds a healthy "
@@ -85,7 +86,7 @@ static void check_unknown_backend(const struct compose *compose,
 static void add_haproxy_backends(struct compose *compose, const struct compose_service *balancer,
                                  struct haproxy_site *site, const char *address)
 {
-    int found = compose_find(compose, address, strcspn(address, ":"));
+    int found = network_resolve(compose, balancer, address_parse(address));
     if (found < 0 || &compose->services[found] == balancer || is_known(site, address))
         return;
     struct compose_service *service = &compose->services[found];

@@ -64,6 +64,15 @@ const struct compose_mount *compose_inline_next(const struct compose_service *se
     return NULL;
 }
 
+char *compose_inline_text(const struct compose_mount *mount)
+{
+    const size_t blank_lines = mount->location.line - 1, bytes = strlen(mount->text) + 1;
+    char *text = xmalloc(blank_lines + bytes);
+    memset(text, '\n', blank_lines);
+    memcpy(text + blank_lines, mount->text, bytes);
+    return text;
+}
+
 /* Reads SOURCE:TARGET[:ro] or its map form. Named volumes, which have no leading dot and no
  * slash, are skipped. */
 static void read_volume(const struct compose *compose, struct compose_service *service,

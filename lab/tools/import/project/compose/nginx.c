@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/world.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "lab/tools/import/project/spring/chat.h"
@@ -27,6 +28,23 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
     }
     compose_mounted_all(container->service, full_pattern, files);
     return files->count > 0 || strchr(pattern, '*');
+}
+
+static bool include_inline_files(struct nginx_file *file, const char *pattern)
+{
+    const struct container *container = file->user;
+    char full_pattern[1024];
+    bool is_found = false;
+    snprintf(full_pattern, sizeof full_pattern, "%s%s", pattern[0] == '/' ? "" : "/etc/nginx/",
+             pattern);
+    for (const struct compose_mount *mount = NULL;
+         (mount = compose_inline_next(container->service, full_pattern, mount)) != NULL;) {
+        char *text = compose_inline_text(mount);
+        nginx_file_parse(file, mount->location.file, text);
+        free(text);
+        is_found = true;
+    }
+    return is_found;
 }
 
 static void include_nginx_config_files(struct nginx_file *file,
@@ -60,10 +78,12 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     struct variables environment = service->environment;
     environment.keep_unknown = true;
     site->file.find = files_find;
+    site->file.include_inline = service->pod ? NULL : include_inline_files;
     site->file.user = &container;
     site->file.environment = &environment;
     include_nginx_config_files(&site->file, service);
     site->file.user = NULL;
+    site->file.include_inline = NULL;
     site->file.environment = NULL;
     nginx_version_read(site, service->base[0] ? service->base : service->image);
     nginx_site_read(site);
@@ -129,7 +149,8 @@ static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
                                     char (*names)[PLAN_NAME_BYTES], uint32_t capacity)
 {
     struct container *container = user;
-    int found = compose_find(container->compose, server->address, strcspn(server->address, ":"));
+    int found =
+        network_resolve(container->compose, container->service, address_parse(server->address));
     if (found < 0)
         return 0;
     struct compose_service *service = &container->compose->services[found];

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/compose/backends.h"
 #include "lab/tools/import/project/compose/world.h"
@@ -94,13 +95,6 @@ void compose_discovery_assume(const struct compose *compose, const struct compos
 
 /* --- Addresses on the Docker host --- */
 
-static bool shares_host_network(const struct compose *compose,
-                                const struct compose_service *service)
-{
-    const char *mode = yaml_text(compose->yaml, compose_at(compose, service, "network_mode"));
-    return mode && strcmp(mode, "host") == 0;
-}
-
 int compose_find_redis_in(const struct compose *compose, const struct compose_service *service,
                           unsigned long port)
 {
@@ -124,7 +118,7 @@ static int find_redis_at_host_port(const struct compose *compose,
         const struct compose_service *redis = &compose->services[i];
         if (redis == caller || redis->type != PART_STORE)
             continue;
-        const bool is_on_host = shares_host_network(compose, redis);
+        const bool is_on_host = network_is_host(compose, redis);
         const unsigned long target =
             is_on_host ? port : compose_published_target(compose, redis, port);
         if (is_on_host || redis->container ? compose_find_redis_in(compose, redis, target) == (int)i
@@ -202,16 +196,6 @@ static bool is_docker_host(const struct compose *compose, const struct compose_s
     return true;
 }
 
-/* A sidecar with `network_mode: service:NAME` shares the loopback interface of that service. */
-static const struct compose_service *network_owner(const struct compose *compose,
-                                                   const struct compose_service *service)
-{
-    const char *mode = yaml_text(compose->yaml, compose_at(compose, service, "network_mode"));
-    const char *colon = mode ? strchr(mode, ':') : NULL;
-    const int owner = colon ? compose_find(compose, colon + 1, strlen(colon + 1)) : -1;
-    return owner >= 0 ? &compose->services[owner] : service;
-}
-
 int compose_find_redis(const struct compose *compose, const struct compose_service *caller,
                        const char *address)
 {
@@ -221,13 +205,20 @@ int compose_find_redis(const struct compose *compose, const struct compose_servi
     unsigned long port = strtoul(address + bytes, NULL, 10);
     port = port != 0 ? port : REDIS_DEFAULT_PORT;
     snprintf(host, sizeof host, "%.*s", (int)bytes, address);
+    if (network_find_shared(compose, caller, host)) {
+        struct address shared = {.port = port};
+        text_add(&TEXT(shared.host), host);
+        const int listener = network_resolve(compose, caller, shared);
+        if (listener >= 0 && compose->services[listener].type == PART_STORE)
+            return listener;
+    }
     if (named >= 0) {
         const struct compose_service *container = compose->services[named].container;
         const int process = container ? compose_find_redis_in(compose, container, port) : -1;
         return process >= 0 ? process : named;
     }
     /* In a container with its own network, a loopback address is the container itself. */
-    if (host_is_loopback(host) && !shares_host_network(compose, caller))
+    if (host_is_loopback(host) && !network_is_host(compose, caller))
         return compose_find_redis_in(compose, network_owner(compose, caller), port);
     const int found = find_redis_at_host_port(compose, caller, port);
     if (found < 0 || host_is_local(host) || is_host_gateway(compose, caller, host))

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/spring/applications.h"
 
 /* Prometheus exporters have their default ports in this range. */
@@ -110,18 +111,12 @@ void compose_start_order_drop(const struct compose *compose, struct compose_serv
     service->use_count = kept;
 }
 
-static bool is_on_host_network(const struct compose *compose, const struct compose_service *service)
-{
-    const char *mode = yaml_text(compose->yaml, compose_at(compose, service, "network_mode"));
-    return mode && strcmp(mode, "host") == 0;
-}
-
 void compose_host_network_use(struct compose *compose, struct compose_service *proxy)
 {
-    if (!proxy->nginx || proxy->use_count > 0 || !is_on_host_network(compose, proxy))
+    if (!proxy->nginx || proxy->use_count > 0 || !network_is_host(compose, proxy))
         return;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].spring && is_on_host_network(compose, &compose->services[i]))
+        if (compose->services[i].spring && network_is_host(compose, &compose->services[i]))
             compose_use_add(compose, proxy, (int)i, USE_DEPENDS_ON, proxy->source);
 }
 

@@ -1,4 +1,5 @@
 /* Matches the targets in prometheus.yml to services, and each exporter to the service behind it. */
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/scrape_jobs.h"
 
 #include "lab/base/files/alloc.h"
@@ -32,7 +33,7 @@ static const struct compose_service *job_target_find_service(const struct compos
                                                              const char *text)
 {
     const struct address address = address_parse(text);
-    const int found = compose_find(compose, address.host, strlen(address.host));
+    const int found = network_resolve(compose, compose->monitor, address);
     if (found >= 0)
         return &compose->services[found];
     if (!host_is_local(address.host))

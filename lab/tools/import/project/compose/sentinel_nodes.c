@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/backends.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
@@ -43,10 +44,11 @@ static void sentinel_alias_format(const struct address *address, struct text *al
     text_printf(alias, "%s:%lu", address->host, address->port);
 }
 
-static int sentinel_node_find(const struct compose *compose, const struct address *address)
+static int sentinel_node_find(const struct compose *compose, const struct compose_service *app,
+                              const struct address *address)
 {
     char alias[2 * HOST_BYTES];
-    const int named = compose_find(compose, address->host, strlen(address->host));
+    const int named = network_resolve(compose, app, *address);
     const bool may_be_docker_host = host_is_local(address->host) || host_is_ipv4(address->host);
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
@@ -98,7 +100,7 @@ void compose_sentinel_nodes_follow(struct compose *compose, struct compose_servi
     bool is_deployed = false;
     sentinel_nodes_read(app, &nodes);
     for (uint32_t i = 0; i < nodes.count; i++) {
-        const int found = sentinel_node_find(compose, &nodes.addresses[i]);
+        const int found = sentinel_node_find(compose, app, &nodes.addresses[i]);
         if (found >= 0 && compose->services[found].type == PART_SENTINEL)
             compose_use_add(compose, app, found, USE_NAMES, nodes.source);
         is_deployed |= found >= 0;

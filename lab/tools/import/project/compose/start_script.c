@@ -286,6 +286,30 @@ static char *const *script_skip_prefixes(struct script_reader *reader, char *con
     return word;
 }
 
+/* Returns true for `[ -e FILE ] ||` or `[ ! -e FILE ] &&` if the container starts without that
+ * file, because the next command then certainly runs at the first start. */
+static bool script_finds_file_missing(struct script_reader *reader, char *const *word,
+                                      char *const *end, enum shell_operator next)
+{
+    char path[SCRIPT_PATH_BYTES];
+    if (end - word < 3 || !word_listed(*word, "[ [[ test") || reader->follows_condition)
+        return false;
+
+    const bool is_negated = strcmp(word[1], "!") == 0;
+    end -= strcmp(*word, "test") != 0;
+    word += 1 + is_negated;
+    if (end - word != 2 || !word_listed(word[0], "-e -f -s") || strchr(word[1], '$') ||
+        next != (is_negated ? SHELL_OPERATOR_SEQUENCE : SHELL_OPERATOR_OR))
+        return false;
+
+    script_resolve_path(reader, word[1], path);
+    char *mounted = compose_mounted(reader->service, path);
+    const bool may_exist =
+        mounted || script_find_written(reader, word[1]) || script_may_find_file(reader, path);
+    free(mounted);
+    return !may_exist;
+}
+
 static void script_follow_command(struct script_reader *reader,
                                   const struct simple_command *command)
 {
@@ -309,7 +333,8 @@ static void script_follow_command(struct script_reader *reader,
     else if (reader->group_count > 0)
         shell_content_append(&reader->groups[reader->group_count - 1], &reader->output);
     shell_content_clear(&reader->output);
-    reader->follows_condition = command->next == SHELL_OPERATOR_OR || is_test;
+    reader->follows_condition = (command->next == SHELL_OPERATOR_OR || is_test) &&
+                                !script_finds_file_missing(reader, word, end, command->next);
     if (command->next == SHELL_OPERATOR_BACKGROUND && reader->script->process_count > 0)
         reader->script->processes[reader->script->process_count - 1].is_background = true;
 }

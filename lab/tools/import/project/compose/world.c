@@ -134,11 +134,7 @@ bool compose_apply_files(const struct compose *compose, const struct compose_ser
     bool has_files = files.count > 0;
     for (const struct compose_mount *mount = NULL;
          (mount = compose_inline_next(service, pattern, mount)) != NULL;) {
-        /* Empty lines in front give each setting the line number that it has in the YAML file. */
-        size_t blank_lines = mount->location.line - 1, bytes = strlen(mount->text) + 1;
-        char *text = xmalloc(blank_lines + bytes);
-        memset(text, '\n', blank_lines);
-        memcpy(text + blank_lines, mount->text, bytes);
+        char *text = compose_inline_text(mount);
         compose->import->file = mount->location.file;
         apply(settings, text);
         compose->import->file = saved_file;
