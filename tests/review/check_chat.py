@@ -9,6 +9,7 @@ import unittest
 from pathlib import Path
 
 OUTAGE = os.path.abspath(sys.argv.pop(1))
+EXAMPLE = Path(__file__).resolve().parents[2] / "examples/chat"
 STOMP = """@SpringBootApplication @EnableWebSocketMessageBroker class Chat {
     void registerStompEndpoints(StompEndpointRegistry r) { r.addEndpoint("/talk"); }
     void configureMessageBroker(MessageBrokerRegistry r) { r.enableSimpleBroker("/topic"); }
@@ -97,6 +98,68 @@ def verdicts(files: dict[str, str], kind: str) -> list[str]:
     findings = json.loads(outage(files, "review", "--json", "--load", "2/s"))["findings"]
     return ["question" if finding["question"] else finding["severity"]
             for finding in findings if finding["kind"] == kind]
+
+
+def import_compose(services: str, files: dict[str, str] | None = None) -> str:
+    return outage((files or {}) | {"compose.yaml": services}, "import", "compose.yaml")
+
+
+class SharedNetworks(unittest.TestCase):
+    def test_the_example_has_the_single_points_of_its_readme(self) -> None:
+        self.assertIn("nginx and MySQL remain single points of failure", (EXAMPLE / "README.md").read_text())
+        command = "review", str(EXAMPLE), "--load", "20/s"
+        review = json.loads(outage({}, *command, "--json"))
+        kinds = {(finding["kind"], finding["component"]) for finding in review["findings"]}
+        self.assertEqual({name for kind, name in kinds if kind == "single-instance"}, {"nginx", "mysql"})
+        self.assertIn(("failover", "redis-1"), kinds)
+        self.assertEqual(review["unreached_apps"] + review["untested_services"], [])
+
+        self.assertIn("single points of failure: mysql, nginx\n", outage({}, *command, "--lang", "en"))
+        self.assertIn("단일 장애 지점인 서비스: mysql, nginx\n", outage({}, *command, "--all", "--lang", "ko"))
+
+    def test_a_server_beside_another_is_no_single_point(self) -> None:
+        for replicas, expected in (1, ["app", "nginx"]), (2, ["nginx"]):
+            report = outage(chat(STOMP, replicas), "review", "--load", "20/s", "--lang", "en")
+            names = report.split("are single points of failure: ")[1].split("\n")[0]
+            self.assertEqual(sorted(names.split(", ")), expected)
+
+    def test_a_port_selects_the_container(self) -> None:
+        world = import_compose("""services:
+  pod: {image: alpine, command: tail -f /dev/null, ports: ['80:8000']}
+  edge: {image: nginx, network_mode: 'service:pod', configs: [{source: site, target: /etc/nginx/conf.d/a.conf}]}
+  shop: {image: shop, network_mode: 'service:edge', environment: {REDIS_URL: 'redis://localhost:7002'}}
+  first: {image: redis, network_mode: 'service:pod', command: redis-server --port 7001}
+  second: {image: redis, network_mode: 'service:pod', command: redis-server --port 7002}
+  alone: {image: redis, command: redis-server --port 7002}
+  report: {image: report, environment: {REDIS_URL: 'redis://pod:7001'}}
+configs:
+  site: {content: 'server { listen 8000; location / { proxy_pass http://127.0.0.1:3000; } }'}
+""")
+        self.assertRegex(world, "add balancer edge .* to=shop ")
+        self.assertRegex(world, "add server shop .* calls=second ")
+        self.assertRegex(world, "add server report .* calls=first ")
+        self.assertRegex(world, "add client visitors .* to=edge ")
+        self.assertNotIn("add server pod", world)
+
+    def test_a_loop_of_network_modes_ends(self) -> None:
+        self.assertIn("add server a ", import_compose("""services:
+  a: {image: shop, network_mode: 'service:b', ports: ['80:80'], environment: {URL: 'http://localhost:1'}}
+  b: {image: shop, network_mode: 'service:a'}
+"""))
+
+    def test_a_built_container_that_sleeps_stays_an_app(self) -> None:
+        world = import_compose("services: {dev: {build: ., command: sleep infinity}}", {"Dockerfile": "FROM node"})
+        self.assertIn("add server dev ", world)
+
+    def test_a_script_copies_its_file_at_the_first_start(self) -> None:
+        for condition, is_known in (("[ -e a.conf ] ||", True), ("test ! -f a.conf &&", True),
+                                    ("[ -e a.conf ] &&", False), ("[ -e /b.conf ] ||", False)):
+            script = f'{condition} cp /b.conf a.conf; exec redis-server a.conf "$$@"'
+            redis = {"image": "redis:7", "volumes": ["./b.conf:/b.conf"],
+                     "entrypoint": ["sh", "-c", script, "sh"], "command": ["--maxmemory", "64mb"]}
+            world = import_compose(f"services:\n  cache: {json.dumps(redis)}\n", {"b.conf": "appendonly yes\n"})
+            self.assertIn("maxmemory=64", world)
+            self.assertEqual("appendonly=yes" in world, is_known, condition)
 
 
 class Chats(unittest.TestCase):

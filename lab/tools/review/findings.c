@@ -1,15 +1,10 @@
 /* Decides which results of the fault trials are findings. */
 #include "lab/tools/import/folder.h"
 #include "lab/tools/review/search.h"
+#include "sim/engine/depend.h"
 
 #define LONG_WAIT_NS  (5 * SECOND_NS) /* The simulated users have timed out by then. */
 #define SHORT_WAIT_NS (2 * SECOND_NS)
-
-/* A few requests that were in flight at the wrong moment are not worth a finding. */
-static bool is_significant(uint64_t failed, uint64_t total)
-{
-    return failed * 50 > total;
-}
 
 /* Returns true if the files, and not only the assumptions, explain why the threads ran out. */
 static bool is_exhaustion_confirmed(const struct review *review, uint32_t caller,
@@ -44,7 +39,7 @@ static enum harm harm_of(const struct review *review, const struct trial *trial,
                    is_set = timeout && timeout->basis == BASIS_READ;
         /* Every request depends on the session store, so none counts as unrelated. */
         if (trial->is_saturated && call.is_direct && !call.has_sessions &&
-            is_significant(trial->counts.unrelated_failed, trial->counts.unrelated) &&
+            failures_are_significant(trial->counts.unrelated_failed, trial->counts.unrelated) &&
             is_exhaustion_confirmed(review, trial->caller, &call))
             return HARM_CASCADE;
         if (trial->target.fault == SPOF_HANG && call.is_direct &&
@@ -107,6 +102,8 @@ static bool is_worse(const struct review *review, const struct finding_origin *a
         return a->harm < b->harm;
     if (a->harm == HARM_LOSS)
         return a->trial->lost[a->component] > b->trial->lost[b->component];
+    if (a->trial->has_failed_over != b->trial->has_failed_over)
+        return b->trial->has_failed_over;
     /* Nearly every project keeps the pool's default timeout, so other findings are more
      * informative. */
     bool is_sql = review_is_sql(review->search->world, a->component);
@@ -148,12 +145,38 @@ static void origin_offer(const struct review *review, struct finding_origin *ori
     origins[at] = origin;
 }
 
+/* Requests can fail although a balancer has other servers, but not all of them. */
+static bool has_other_instances(const struct review *review, uint32_t id)
+{
+    const struct world *world = review->search->world;
+    const struct fact *replicas = review_fact(review, id, FACT_REPLICAS, NULL);
+    for (uint32_t balancer = 0; (balancer = component_next(world, balancer, KIND_BALANCER)) != 0;) {
+        struct dependencies servers;
+        dependencies_of(world, balancer, &servers);
+        for (uint32_t i = 0; servers.count > 1 && i < servers.count; i++)
+            if (servers.at[i].part == id)
+                return true;
+    }
+    return replicas && replicas->number != 1;
+}
+
+/* The files do not say how many instances an outside service has. */
+static bool is_single_point(const struct review *review, const struct finding_origin *origin)
+{
+    return origin->harm != HARM_LOSS && !origin->trial->has_failed_over &&
+           !review_is_machine(review, &origin->trial->target) &&
+           !review_fact(review, origin->component, FACT_UNDECLARED, NULL) &&
+           !has_other_instances(review, origin->component);
+}
+
 static void finding_write(const struct review *review, const struct finding_origin *origin,
                           struct review_finding *finding)
 {
     const struct trial *trial = origin->trial;
     size_t bytes = strlen(trial->script) + strlen(trial->repairs) + 1;
-    finding->severity = origin->harm < HARM_LOSS ? SEVERITY_HIGH : SEVERITY_MEDIUM;
+    if (finding->kind != FINDING_FAILOVER)
+        finding->severity = origin->harm < HARM_LOSS ? SEVERITY_HIGH : SEVERITY_MEDIUM;
+    finding->is_single_point = is_single_point(review, origin);
     finding->fault = trial->target.fault;
     finding->counts = trial->counts;
     finding->counts.writes_lost = origin->harm == HARM_LOSS ? trial->lost[origin->component] : 0;
@@ -173,12 +196,14 @@ static enum finding_kind kind_of(const struct review *review, const struct findi
     uint32_t caller = origin->trial->caller;
     if (origin->harm != HARM_FAILURES)
         return by_harm[origin->harm];
+
     const char *address =
         caller ? backend_call_of(review, caller, origin->component).address : NULL;
-    return !caller                                                   ? FINDING_SINGLE_INSTANCE
-           : review_fact(review, caller, FACT_CACHE_ERRORS, address) ? FINDING_CACHE_ERRORS
-           : review_fact(review, caller, FACT_FAILOVER_KEY, address) ? FINDING_MISSED_FAILOVER
-                                                                     : FINDING_SINGLE_INSTANCE;
+    if (caller && review_fact(review, caller, FACT_CACHE_ERRORS, address))
+        return FINDING_CACHE_ERRORS;
+    if (caller && review_fact(review, caller, FACT_FAILOVER_KEY, address))
+        return FINDING_MISSED_FAILOVER;
+    return origin->trial->has_failed_over ? FINDING_FAILOVER : FINDING_SINGLE_INSTANCE;
 }
 
 /* A gateway without a timeout is one problem, however many services it has. */
@@ -265,7 +290,7 @@ void findings_collect(struct review *review)
             continue;
         uint32_t id = component_find(search->world, trial->target.name);
         review->faults_tried++;
-        if (is_significant(trial->counts.failed, trial->counts.requests))
+        if (failures_are_significant(trial->counts.failed, trial->counts.requests))
             origin_offer(review, origins, &count,
                          (struct finding_origin){harm_of(review, trial, id), id, trial});
         for (uint32_t data_store = 1; data_store < search->id_limit; data_store++)

@@ -163,6 +163,24 @@ static void instance_plan(const struct planner *planner)
             proxy_plan(planner, id);
 }
 
+static void failover_plan(const struct planner *planner)
+{
+    const struct review *review = planner->review;
+    struct review_finding *finding = planner->finding;
+    const uint32_t caller = planner->origin->trial->caller;
+    text_printf(&TEXT(finding->consequence),
+                TR("Requests that need %s fail only until another instance takes over, so it is "
+                   "not a single point of failure.",
+                   "%s에 의존하는 요청은 다른 인스턴스로 페일오버될 때까지만 실패하므로 단일 장애 "
+                   "지점은 아닙니다."),
+                finding->component);
+    finding_cite_text(finding, BASIS_READ, review_fact(review, planner->id, FACT_COMPONENT, NULL),
+                      TR("this instance fails in the model", "모델에서 장애가 나는 인스턴스"));
+    if (caller)
+        planner_cite(planner, caller, FACT_CALL,
+                     backend_call_of(review, caller, planner->id).address);
+}
+
 /* Tries one setting in every component that has this fact and fails or restarts in the trial. */
 static void supervisor_plan(const struct planner *planner, const char *key,
                             struct fix_description description, const char *settings)
@@ -237,6 +255,8 @@ void fixes_plan(struct review *review, struct finding_draft *draft)
         restart_plan(&planner);
     else if (kind == FINDING_SINGLE_INSTANCE)
         instance_plan(&planner);
+    else if (kind == FINDING_FAILOVER)
+        failover_plan(&planner);
     else if (draft->origin.trial
                  ->caller) /* A probe also fails if no thread is free to answer it. */
         timeout_plan(&planner);

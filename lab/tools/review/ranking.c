@@ -23,7 +23,8 @@ static const struct {
     [FINDING_DATA_LOSS] = {"data-loss", "plug", SEVERITY_HIGH},
     [FINDING_BACKGROUND_CALL] = {"background-call", "queue", SEVERITY_NOTE},
     [FINDING_STAYS_DOWN] = {"stays-down", "spof", SEVERITY_MEDIUM},
-    [FINDING_SINGLE_INSTANCE] = {"single-instance", "spof", SEVERITY_MEDIUM}};
+    [FINDING_SINGLE_INSTANCE] = {"single-instance", "spof", SEVERITY_MEDIUM},
+    [FINDING_FAILOVER] = {"failover", "referees", SEVERITY_NOTE}};
 
 const char *finding_kind_name(enum finding_kind kind)
 {

@@ -197,12 +197,26 @@ static void next_steps_write(struct writer *writer)
                        " --init");
 }
 
+static void single_points_write(struct writer *writer)
+{
+    const struct review *review = writer->review;
+    struct variables names = {0};
+    for (uint32_t i = 0; i < review->finding_count; i++)
+        if (review->findings[i].is_single_point)
+            variables_add(&names, review_label(review, review->findings[i].component), "");
+    report_names(writer,
+                 TR("Services that are single points of failure", "단일 장애 지점인 서비스"),
+                 &names);
+    variables_free(&names);
+}
+
 static void report_write(struct writer *writer)
 {
     const struct review *review = writer->review;
     fputs(writer->is_markdown ? "## outage review\n" : "", writer->out);
     report_model(writer);
     report_printf(writer, PARAGRAPH, "", "%s", review_scope(review->options.language));
+    single_points_write(writer);
     if (review->error_message[0])
         report_printf(writer, HEADING, "", "%s", review->error_message);
     else if (review->finding_count == 0 && review->faults_tried == 0)
@@ -258,8 +272,8 @@ static bool layout_fits(struct writer writer)
     return line_count <= LINES_MAX;
 }
 
-/* Chooses the findings for a short report. Single instances are skipped because the user already
- * knows about them. A note or a question without evidence appears only if nothing precedes it. A
+/* Chooses the findings for a short report. Single instances are skipped because one line
+ * names them. A note or a question without evidence appears only if nothing precedes it. A
  * setting without effect is certain and quick to fix, so one is always included. */
 static void findings_choose(struct writer *writer)
 {

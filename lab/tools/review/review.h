@@ -73,7 +73,7 @@ struct advice review_fix_make_advice(const struct review_fix *fix);
 enum review_severity {
     SEVERITY_HIGH,   /* Acknowledged data is lost, or the failure spreads to unrelated requests. */
     SEVERITY_MEDIUM, /* The requests that need the component fail. */
-    SEVERITY_NOTE    /* No request fails and no data is lost. */
+    SEVERITY_NOTE    /* The harm is brief, or does not reach the requests. */
 };
 
 /* Among findings of the same severity, the earlier kind comes first. */
@@ -94,6 +94,7 @@ enum finding_kind {
     FINDING_BACKGROUND_CALL,
     FINDING_STAYS_DOWN, /* This and the next are true of most small systems, so they come last. */
     FINDING_SINGLE_INSTANCE,
+    FINDING_FAILOVER,
     FINDING_KINDS
 };
 
@@ -101,8 +102,9 @@ struct review_finding {
     enum finding_kind kind;
     enum review_severity severity;
     bool is_question; /* It depends on an unknown fact, so it is never high and never fails CI. */
-    bool lacks_evidence; /* The files say nothing about the answer to its question. */
-    const char *lesson;  /* The id for `outage ID`, or NULL. */
+    bool is_single_point; /* It is a service of the deployment that no other instance replaces. */
+    bool lacks_evidence;  /* The files say nothing about the answer to its question. */
+    const char *lesson;   /* The id for `outage ID`, or NULL. */
     char component[NAME_BYTES];
     enum spof_fault fault;            /* Meaningful only if there is a command. */
     char command[2 * NAME_BYTES];     /* "pause redis", or "" if no fault was injected. */

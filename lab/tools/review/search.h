@@ -21,10 +21,11 @@ struct trial {
     uint64_t inspected_value; /* The value that `inspect` has read. */
     struct review_fix *fix;   /* The fix that it tries, or NULL. */
     struct review_counts counts;
-    uint64_t *lost;     /* Lost acknowledged writes, by the ID of the component that stored them. */
-    uint32_t caller;    /* The app that waits longest for the failing component, or 0. */
-    bool is_saturated;  /* All threads of the caller were busy at the fault's end. */
-    char repairs[1024]; /* The commands that ended the fault, each scheduled with `at`. */
+    uint64_t *lost;  /* Lost acknowledged writes, by the ID of the component that stored them. */
+    uint32_t caller; /* The app that waits longest for the failing component, or 0. */
+    bool has_failed_over; /* Requests succeeded again while the component was still out. */
+    bool is_saturated;    /* All threads of the caller were busy at the fault's end. */
+    char repairs[1024];   /* The commands that ended the fault, each scheduled with `at`. */
     char error[REVIEW_TEXT_BYTES];
 };
 
@@ -124,10 +125,23 @@ bool review_is_background(const struct review *review, uint32_t target);
 struct trial_worker {
     struct trial *trial;
     struct session *session;
-    enum { PHASE_NEW, PHASE_WARM_UP, PHASE_MEASURING, PHASE_BOOTING, PHASE_RECOVERING } phase;
+    enum {
+        PHASE_NEW,
+        PHASE_WARM_UP,
+        PHASE_FAILING,
+        PHASE_MEASURING,
+        PHASE_BOOTING,
+        PHASE_RECOVERING
+    } phase;
     uint64_t until_ns;
-    struct review_counts start_counts;
+    struct review_counts start_counts, late_counts; /* The second is read at PHASE_FAILING's end. */
 };
+
+/* A few requests that were in flight at the wrong moment are not worth a finding. */
+static inline bool failures_are_significant(uint64_t failed, uint64_t total)
+{
+    return failed * 50 > total;
+}
 
 /* Queues a run of the review's world with these commands. `target` is NULL except for
  * TRIAL_FAULT. */

@@ -9,6 +9,8 @@
 #include "sim/server/server.h"
 
 /* Components with a restart policy are running again by then. */
+#define LATE_WINDOW_NS (5 * SECOND_NS) /* The end of a fault, which shows whether it failed over.  \
+                                        */
 #define BOOT_NS         (5 * SECOND_NS)
 #define RECOVERY_END_NS (180 * SECOND_NS)
 
@@ -89,6 +91,17 @@ static struct review_counts read_counts(struct world *world, const char *faulted
     return counts;
 }
 
+/* A restart also ends the failures, but then the component itself serves again. */
+static bool has_failed_over(const struct trial_worker *worker, const struct world *world,
+                            const struct review_counts *now)
+{
+    const struct component *target =
+        component_at(world, component_find(world, worker->trial->target.name));
+    const uint64_t requests = now->requests - worker->late_counts.requests;
+    return (!target->up || target->paused) && requests > 0 &&
+           !failures_are_significant(now->failed - worker->late_counts.failed, requests);
+}
+
 static void measure(const struct review *review, struct trial_worker *worker, struct world *world)
 {
     struct trial *trial = worker->trial;
@@ -101,6 +114,7 @@ static void measure(const struct review *review, struct trial_worker *worker, st
         .unrelated = now.unrelated - before->unrelated,
         .unrelated_failed = now.unrelated_failed - before->unrelated_failed,
         .restarts = trial->target.fault == SPOF_POWER_CUT ? 0 : now.restarts - before->restarts};
+    trial->has_failed_over = trial->type == TRIAL_FAULT && has_failed_over(worker, world, &now);
     trial->is_saturated = trial->caller && review_has_threads(review, trial->caller) &&
                           (uint64_t)metric_by_name(world, trial->caller, "threads_busy") >=
                               parameter_get(world, trial->caller, SERVER_MAX_THREADS);
@@ -150,6 +164,14 @@ static bool phase_end(const struct review *review, struct trial_worker *worker, 
     case PHASE_WARM_UP:
         worker->start_counts = read_counts(world, trial->target.name);
         worker->until_ns += trial->window_ns ? trial->window_ns : REVIEW_FAULT_NS;
+        if (trial->type == TRIAL_FAULT)
+            worker->until_ns -= LATE_WINDOW_NS;
+        else
+            worker->phase = PHASE_MEASURING;
+        return false;
+    case PHASE_FAILING:
+        worker->late_counts = read_counts(world, trial->target.name);
+        worker->until_ns += LATE_WINDOW_NS;
         return false;
     case PHASE_MEASURING:
         measure(review, worker, world);
