@@ -1,4 +1,5 @@
 /* Plays a level's tests in time slices, as the real screen does, and in --plain and as JSON. */
+#include "tests/unit/fixtures/golden_canvas.h"
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/play_plain.h"
 #include "tests/unit/fixtures/progress_disk.h"
@@ -164,6 +165,36 @@ static void the_command_reports_each_test_as_json(void **state)
     assert_null(strstr(output, "Kept 3"));
 }
 
+static void assert_screen(struct lab *lab, const char *name)
+{
+    view_render(&lab->model, &lab->canvas);
+    assert_golden_canvas(&lab->canvas, name);
+}
+
+static void each_stage_of_a_level_has_its_screen(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    location_go(&lab->model, "#" PATH_BRIEF_ID "&level=4&changes=fix1,fix2,fix3,a4");
+    assert_screen(lab, "level-story");
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_screen(lab, "level-failed");
+    press_keys(lab, KEYS_MAIN_BUTTON "3" KEYS_LEVEL_HINT);
+    assert_screen(lab, "level-changes");
+
+    press_keys(lab, "32");
+    assert_true(run_design(lab));
+    page_resize(lab, 120, 30);
+    assert_screen(lab, "level-passed");
+    page_resize(lab, 80, 24);
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_screen(lab, "level-review");
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_int_equal(design_of(&lab->model)->stage, STAGE_ENDING);
+    assert_screen(lab, "level-ending");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -173,6 +204,7 @@ int main(void)
         cmocka_unit_test(a_phones_menu_has_only_the_keys_that_work),
         cmocka_unit_test(a_design_that_cannot_be_stored_stays_open_with_a_warning),
         cmocka_unit_test(plain_mode_opens_only_levels_that_exist),
-        cmocka_unit_test(the_command_reports_each_test_as_json)};
+        cmocka_unit_test(the_command_reports_each_test_as_json),
+        cmocka_unit_test(each_stage_of_a_level_has_its_screen)};
     return cmocka_run_group_tests(tests, use_small_levels, remove_small_data);
 }

@@ -1,5 +1,6 @@
 /* Checks what a level shows about its tests: their figures, scales and traffic. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
+#include "tests/unit/fixtures/golden_canvas.h"
 #include "tests/unit/fixtures/main_path_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
@@ -140,12 +141,33 @@ static void an_earlier_levels_failure_gets_its_own_row(void **state)
     close_lab(lab);
 }
 
+static void a_large_design_shows_its_hosts_changes_and_prices(void **state)
+{
+    static const struct {
+        int columns, rows;
+        const char *name;
+    } sizes[] = {
+        {120, 40, "level-design-wide"}, {80, 24, "level-design"}, {40, 42, "level-design-phone"}};
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    location_go(&lab->model, "#grow-a-chat&level=5&changes=sockets,threads,aof,autostart,bus,fetch,"
+                             "second,move,heartbeat,standby,sentinel");
+    press_keys(lab, KEYS_LEVEL_CHANGE "5");
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        page_resize(lab, sizes[i].columns, sizes[i].rows);
+        view_render(&lab->model, &lab->canvas);
+        assert_golden_canvas(&lab->canvas, sizes[i].name);
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(tests_keep_their_own_previous_figures_and_their_scale),
         cmocka_unit_test(dots_follow_the_users_and_the_cause_leads_to_its_level),
         cmocka_unit_test(enter_does_not_repeat_a_design_that_has_just_failed),
-        cmocka_unit_test(an_earlier_levels_failure_gets_its_own_row)};
+        cmocka_unit_test(an_earlier_levels_failure_gets_its_own_row),
+        cmocka_unit_test(a_large_design_shows_its_hosts_changes_and_prices)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,14 @@
 /* Tests home on later visits: the row of stages, its panel, and what "Continue" opens. */
 #include "tests/unit/fixtures/main_path_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
+#include "tests/unit/fixtures/play_plain.h"
 
 #include "lab/course/path/path_position.h"
 #include "lab/course/path/path_stages.h"
 #include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/home/card.h"
 #include "lab/modes/home/lists.h"
+#include "lab/modes/home/other_rows.h"
 
 static char output[32768];
 
@@ -325,6 +328,53 @@ static void an_answer_keeps_the_stop_of_the_tour_behind_it(void **state)
     place_remove(&place);
 }
 
+/* `expected` has the card's tag and its buttons. */
+static void assert_card(struct lab *lab, uint32_t step, const char *expected)
+{
+    struct home_card card;
+    char styled[LINE_BYTES] = "", plain[LINE_BYTES];
+    struct text text = TEXT(styled);
+    home_of(&lab->model)->cursor = step;
+    home_card_make(&card, &lab->model, &lab->canvas);
+    text_printf(&text, "%s | %s", card.tag, card.buttons[0].label);
+    if (card.buttons[1].label)
+        text_printf(&text, " | %s", card.buttons[1].label);
+
+    ui_unstyled(plain, sizeof plain, styled);
+    assert_string_equal(plain, expected);
+}
+
+static void each_card_says_how_far_its_step_has_come(void **state)
+{
+    (void)state;
+    struct where place = copy_released_progress();
+    struct lab *lab = start_program(&place);
+    struct home *home = home_of(&lab->model);
+    const struct path_stage_steps incidents = path_list_stage(&lab->model, PATH_STAGE_ON_CALL);
+    assert_card(lab, incidents.steps[0], "✓ passed | Go on call");
+    assert_card(lab, incidents.steps[1], "incident 2 of 6 | Continue");
+    home_mark_drill_passed(&lab->model, incidents.steps[2] % PATH_KIND_STEPS, true);
+    assert_card(lab, incidents.steps[2], "✓ with hints | Go on call");
+    assert_card(lab, path_make_step(PATH_BRIEF, 5), "level 5 of 6 | Open the level");
+    assert_card(lab, path_make_step(PATH_ANSWER, 5), " | See the answer");
+    assert_card(lab, HOME_BELIEFS, " | Start");
+    assert_card(lab, HOME_PATH, "level 4 of 6 | Continue");
+
+    const uint32_t started = lesson_numbered(lab, 1), other = lesson_numbered(lab, 3);
+    assert_card(lab, started, "at \"Watch\" | Continue");
+    home->done[other] = true;
+    assert_card(lab, other, "✓ done | Play it again");
+    home->due[other] = true;
+    home->review = other + 1;
+    assert_card(lab, other, "review due: one question | Review | Whole lesson");
+    assert_card(lab, HOME_PATH, "level 4 of 6 | Continue | Review");
+
+    free(play_plain(lab, "level 2\n"));
+    assert_int_equal(design_of(&lab->model)->levels.level, 2);
+    kill_program(lab);
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -340,6 +390,7 @@ int main(void)
         cmocka_unit_test(a_tap_on_a_stage_selects_its_first_unfinished_step),
         cmocka_unit_test(the_path_leads_through_topics_levels_and_incidents),
         cmocka_unit_test(an_answer_keeps_the_stop_of_the_tour_behind_it),
+        cmocka_unit_test(each_card_says_how_far_its_step_has_come),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -238,6 +238,19 @@ static void an_emptied_or_fruitless_query_shows_no_old_results(void **state)
     press(lab, KEY_CODE_ESCAPE);
 }
 
+static void a_result_opens_on_the_value_that_matched(void **state)
+{
+    struct lab *lab = go_home(state, 120, 40);
+    const struct explore *explore = explore_get_state(&lab->model);
+    open_first_result_of_kind(lab, "Redis persistence appendfsync always", FOUND_EXPERIMENT);
+
+    char settings[LINE_BYTES] = "";
+    plan_append_settings_and_faults(&TEXT(settings), explore->experiment, &explore->position.plan,
+                                    ' ');
+    assert_non_null(strstr(settings, " persistence=aof fsync=always"));
+    assert_string_equal(explore->experiment->controls[explore->position.tab].name, "fsync");
+}
+
 static int open_shared_lab(void **state)
 {
     *state = open_lab(LANGUAGE_EN);
@@ -264,6 +277,7 @@ int main(void)
         cmocka_unit_test(the_typed_results_take_keys_and_clicks),
         cmocka_unit_test(help_prints_a_preview_without_hidden_figures),
         cmocka_unit_test(an_emptied_or_fruitless_query_shows_no_old_results),
+        cmocka_unit_test(a_result_opens_on_the_value_that_matched),
     };
     return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
 }

@@ -1,0 +1,46 @@
+/* Answers an incident's closing question on screen with each of its choices. */
+#include "tests/unit/fixtures/page_fixture.h"
+#include "tests/unit/fixtures/small_data_fixture.h"
+
+/* Returns the opening words, which a line break or the style of code does not interrupt. */
+static const char *cut_to_opening(char *text)
+{
+    const size_t plain_bytes = strcspn(text, "`");
+    text[plain_bytes < 24 ? plain_bytes : 24] = 0;
+    return text;
+}
+
+static void only_the_right_choice_is_called_right(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    const struct drill *drill = open_stored_drill(lab, "site-down");
+    struct drill_view *view = drill_view_of(&lab->model);
+    for (int presses = 0; lab->model.screen != &drill_question_screen; presses++) {
+        assert_in_range(presses, 0, 100);
+        press_keys(lab, KEYS_MAIN_BUTTON);
+    }
+
+    for (uint32_t i = 0; i < diagnosis_count_answers(drill); i++) {
+        struct diagnosis_answer answer;
+        diagnosis_get_answer(drill, i, &answer);
+        view->has_answered = false;
+        drill_question_screen.open(&lab->model, 0);
+        page_click_on(lab, cut_to_opening(answer.choice));
+
+        assert_int_equal(view->answer, i);
+        assert_int_equal(shows(lab, "✓ Right"), answer.is_right);
+        assert_shows(lab, cut_to_opening(answer.feedback));
+
+        /* The question is asked only once. */
+        drill_question_screen.open(&lab->model, 0);
+        assert_ptr_equal(lab->model.screen, &drill_ending_screen);
+    }
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {no_lessons_test(only_the_right_choice_is_called_right)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
