@@ -11,8 +11,8 @@
 static inline unsigned first_restart_number(const struct world *world, uint32_t id)
 {
     static const uint8_t numbers[KIND_COUNT] = {
-        [KIND_CLIENT] = 95, [KIND_SERVER] = 121, [KIND_WORKER] = 66,  [KIND_POSTGRES] = 25,
-        [KIND_MYSQL] = 23,  [KIND_MARIADB] = 22, [KIND_BALANCER] = 36};
+        [KIND_CLIENT] = 95, [KIND_SERVER] = 121, [KIND_WORKER] = 66,   [KIND_POSTGRES] = 25,
+        [KIND_MYSQL] = 23,  [KIND_MARIADB] = 22, [KIND_BALANCER] = 36, [KIND_STORE] = 57};
     unsigned number = numbers[component_at(world, id)->kind];
     return number ? number : restart_first_row(component_kind(world, id));
 }

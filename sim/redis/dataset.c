@@ -1,8 +1,8 @@
 /* Creates a counted dataset with its files, and runs its counted overwrites.  See dataset.h. */
 #include "sim/engine/minmax.h"
-#include "sim/redis/key_sizes.h"
 #include "sim/redis/key_use.h"
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/session_keys.h"
 #include "sim/redis/store_state.h"
 
 #define BATCH_NS         (10 * MS_NS)
@@ -11,23 +11,34 @@
 #define SAMPLED_KEYS_MAX 250000u
 #define RANGE_KEYS_MAX   1000000000u
 
+static const struct error_code dataset_not_alone = {
+    .message = {{"dataset_session_ttl= needs a world in which only one store has a dataset",
+                 "dataset_session_ttl=은 dataset이 있는 스토어가 하나뿐일 때만 쓸 수 있습니다"}}};
+
 /* --- Creating the dataset --------------------------------------------------------------------- */
 
-static uint64_t range_memory(uint32_t count, uint32_t value_bytes)
+static uint64_t range_memory(uint32_t count, uint32_t value_bytes, bool has_sessions)
 {
     struct keyspace keys = {.keys = count};
+    struct key_sizes sizes = key_range_sizes(count, value_bytes);
+    if (has_sessions) {
+        keys.expires = count;
+        sizes = session_keys_sizes(count, value_bytes);
+    }
+
     keyspace_settle(&keys);
-    return key_range_sizes(count, value_bytes).data_bytes + keyspace_table_bytes(&keys);
+    return sizes.data_bytes + keyspace_table_bytes(&keys);
 }
 
 /* Returns the maximum number of keys that fit into `bytes` together with their hash table, but
  * at least one. */
-static uint32_t count_fitting_keys(uint64_t bytes, uint32_t value_bytes)
+static uint32_t count_fitting_keys(uint64_t bytes, uint32_t value_bytes, bool has_sessions)
 {
     uint32_t max_fitting = 1, too_many = RANGE_KEYS_MAX + 1;
     while (too_many - max_fitting > 1) {
         const uint32_t middle = max_fitting + (too_many - max_fitting) / 2;
-        *(range_memory(middle, value_bytes) <= bytes ? &max_fitting : &too_many) = middle;
+        *(range_memory(middle, value_bytes, has_sessions) <= bytes ? &max_fitting : &too_many) =
+            middle;
     }
     return max_fitting;
 }
@@ -41,7 +52,8 @@ bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, str
         return true;
     if (values[STORE_CLUSTER_ENABLED] != 0)
         return error_set(error, ERROR_STORE_COUNTED, STORE_DATASET, "dataset", "cluster-enabled");
-    if (values[STORE_DATASET] > range_memory(RANGE_KEYS_MAX, (uint32_t)values[STORE_DATASET_VALUE]))
+    if (values[STORE_DATASET] >
+        range_memory(RANGE_KEYS_MAX, (uint32_t)values[STORE_DATASET_VALUE], false))
         return error_set(error, ERROR_STORE_DATASET_KEYS, STORE_DATASET, "1,000,000,000");
     /* Only a process that has never held anything can pretend that it started with the data. */
     const bool is_new = journal_end_position(world, id) == 0 && !child_active(world, id) &&
@@ -51,6 +63,15 @@ bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, str
         if (values[parameter] != parameter_get(world, id, parameter))
             return error_set(error, ERROR_NOT_WHILE_RUNNING, (uint16_t)parameter,
                              store_parameters[parameter].name);
+
+    const uint64_t ttl_ns = values[STORE_DATASET_SESSION_TTL];
+    if (!is_new && ttl_ns != parameter_get(world, id, STORE_DATASET_SESSION_TTL))
+        return error_set(error, ERROR_NOT_WHILE_RUNNING, STORE_DATASET_SESSION_TTL,
+                         store_parameters[STORE_DATASET_SESSION_TTL].name);
+    /* A key's number has one name in all stores. */
+    if (is_new && journal_range_keys(world) != 0 &&
+        (ttl_ns != 0 || journal_get_sessions(world)->count != 0))
+        return error_set(error, &dataset_not_alone, STORE_DATASET, NULL);
     return true;
 }
 
@@ -132,13 +153,20 @@ void dataset_create(struct world *world, uint32_t id)
     if (bytes == 0 || !store_is_up(world, id) || journal_end_position(world, id) != 0 ||
         parameter_text(world, id, STORE_REPLICAOF)[0] != '\0')
         return;
-    struct journal_entry range = {.key = count_fitting_keys(bytes, value_bytes),
+
+    const uint64_t ttl_ms = parameter_get(world, id, STORE_DATASET_SESSION_TTL) / MS_NS;
+    const uint64_t now_ms = world->now_ns / MS_NS;
+    struct journal_entry range = {.key = count_fitting_keys(bytes, value_bytes, ttl_ms != 0),
                                   .value_bytes = value_bytes,
                                   .op = OP_RANGE,
                                   .flags = ENTRY_UNLOGGED};
     const uint32_t position = journal_append(world, redis->keys.member, &range);
     if (position == 0)
         return;
+    if (ttl_ms != 0)
+        journal_set_sessions(world, (struct session_range){position, range.key, now_ms + ttl_ms / 2,
+                                                           now_ms + ttl_ms});
+
     aof_break(world, id);
     key_apply(world, &redis->keys, position);
     keys_loaded(world, id);

@@ -62,11 +62,17 @@ static uint32_t key_at_extra(const struct world *world, const struct keyspace *k
     return row != NULL && row->extra == place + 1 ? extra->key : UINT32_MAX;
 }
 
+/* Sessions without a row have a TTL but no extra, so they are drawn like any key. */
+static bool draws_from_extras(const struct store *store, uint64_t policy)
+{
+    return is_volatile(policy) && store->keys.range.rowless_sessions == 0;
+}
+
 /* No draw hit a key that may go: the first one behind a random place. */
 static uint32_t search(struct world *world, struct store *store, uint64_t policy)
 {
     uint32_t key = UINT32_MAX, count = store->keys.extras.count;
-    if (!is_volatile(policy)) {
+    if (!draws_from_extras(store, policy)) {
         while (key_next(world, &store->keys, &key) != NULL)
             if (may_go(world, store, key, policy))
                 return key;
@@ -90,7 +96,7 @@ static uint32_t sample(struct world *world, struct store *store, uint64_t policy
     uint64_t all = places(&store->keys);
     for (unsigned i = 0; i < DRAWS_PER_SAMPLE; i++) {
         uint32_t key;
-        if (is_volatile(policy)) {
+        if (draws_from_extras(store, policy)) {
             if (store->keys.extras.count == 0)
                 return UINT32_MAX;
             uint32_t place = (uint32_t)stream_below(&store->sampling, store->keys.extras.count);

@@ -2,6 +2,8 @@
  * Active expiry. An expired key stays in memory until a client accesses it or this cycle finds it
  * (activeExpireCycle in expire.c of Redis 7.0). Only the slow cycle is modeled.
  */
+#include "sim/engine/minmax.h"
+#include "sim/redis/session_keys.h"
 #include "sim/redis/store_state.h"
 
 #define SAMPLES            20u             /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
@@ -56,6 +58,12 @@ static bool expire_key_if_due(struct world *world, uint32_t id, const struct key
     return true;
 }
 
+/* A session without a row is not due yet, so a sample leaves it out. */
+static uint64_t count_expiring_rows(const struct keyspace *keys)
+{
+    return keys->expires - keys->range.rowless_sessions;
+}
+
 /* Samples the next twenty keys. Returns the percentage that had expired, or 100 if no key was
  * found. */
 static uint32_t expire_next_sample(struct world *world, uint32_t id, uint64_t *spent_ns)
@@ -63,7 +71,7 @@ static uint32_t expire_next_sample(struct world *world, uint32_t id, uint64_t *s
     struct store *redis = store_at(world, id);
     unsigned bits = table_bits(redis->keys.extras.count);
     uint32_t sampled = 0, expired = 0;
-    uint64_t wanted = redis->keys.expires < SAMPLES ? redis->keys.expires : SAMPLES;
+    const uint64_t wanted = min_u64(count_expiring_rows(&redis->keys), SAMPLES);
     for (uint32_t visited = 0; sampled < wanted && visited < EXPIRE_BUCKETS_MAX; visited++) {
         uint32_t bucket = (uint32_t)(redis->expire_cursor++ & (((uint64_t)1 << bits) - 1));
         const struct key_extra *extra =
@@ -83,7 +91,9 @@ void expire_cycle(struct world *world, uint32_t id)
 {
     struct store *redis = store_at(world, id);
     uint64_t spent_ns = 0;
-    while (redis->keys.expires > 0 && expire_next_sample(world, id, &spent_ns) > STALE_PERCENT &&
+    session_keys_create_due_rows(world, &redis->keys);
+    while (count_expiring_rows(&redis->keys) > 0 &&
+           expire_next_sample(world, id, &spent_ns) > STALE_PERCENT &&
            cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
         ;
     uint64_t elapsed_ns = cpu_time_ns(world, id, spent_ns);
@@ -96,6 +106,7 @@ void expire_cycle(struct world *world, uint32_t id)
 void expire_all(struct world *world, uint32_t id)
 {
     struct store *redis = store_at(world, id);
+    session_keys_create_due_rows(world, &redis->keys);
     for (uint32_t i = 0; i < redis->keys.extras.count; i++) {
         const struct key_extra *extra = expiring_key_at(world, &redis->keys, i);
         if (extra != NULL)

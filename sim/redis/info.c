@@ -8,6 +8,7 @@
 #include "sim/net/payload.h"
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
+#include "sim/redis/session_keys.h"
 
 void info_field(struct text *text, const char *name, uint64_t number)
 {
@@ -274,6 +275,7 @@ static void keyspace_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
     uint64_t now_ms = world->now_ns / MS_NS, left_ms[DATABASES] = {0};
+    left_ms[0] = session_keys_sum_rowless_ttl_ms(world, keys);
     for (uint32_t i = 0; keys->expires > 0 && i < keys->extras.count; i++) {
         const struct key_extra *extra = vector_at(&world->region, &keys->extras, i);
         if (extra->expire_ms > now_ms)

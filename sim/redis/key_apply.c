@@ -50,8 +50,8 @@ static void sizes_take(struct keyspace *keys, const struct key_sizes *sizes)
 
 /* --- extras ----------------------------------------------------------------------------------- */
 
-static struct key_extra *extra_need(struct world *world, struct keyspace *keys, struct key_row *row,
-                                    uint32_t key)
+struct key_extra *key_ensure_extra(struct world *world, struct keyspace *keys, struct key_row *row,
+                                   uint32_t key)
 {
     if (row->extra == 0 && keys->extras_free != 0) {
         row->extra = keys->extras_free;
@@ -130,7 +130,7 @@ void keyspace_settle(struct keyspace *keys)
 static void row_expire(struct world *world, struct keyspace *keys, struct key_row *row,
                        const struct journal_entry *entry)
 {
-    struct key_extra *extra = extra_need(world, keys, row, entry->key);
+    struct key_extra *extra = key_ensure_extra(world, keys, row, entry->key);
     if (extra == NULL)
         return;
     extra->expire_ms = entry_expire_ms(entry);
@@ -158,7 +158,7 @@ static void row_persist(struct world *world, struct keyspace *keys, struct key_r
 static void row_number(struct world *world, struct keyspace *keys, struct key_row *row,
                        uint32_t key, int64_t number)
 {
-    struct key_extra *extra = extra_need(world, keys, row, key);
+    struct key_extra *extra = key_ensure_extra(world, keys, row, key);
     if (extra == NULL)
         return;
     extra->number = number;
@@ -199,7 +199,7 @@ static struct object *object_need(struct world *world, struct keyspace *keys, st
     struct string text = {"", 0};
     if (was_string && room != 0)
         text = key_string_at(world, keys, row, arena_at(&world->region, room));
-    struct key_extra *extra = extra_need(world, keys, row, key);
+    struct key_extra *extra = key_ensure_extra(world, keys, row, key);
     ref at = extra == NULL ? 0 : arena_take(&world->region, sizeof *object);
     if (at == 0)
         return NULL;

@@ -5,7 +5,7 @@
  * row alone says whether the key exists, so a deleted key differs from an untouched one.
  */
 #include "sim/engine/minmax.h"
-#include "sim/redis/key_sizes.h"
+#include "sim/redis/session_keys.h"
 
 #define LISTED_KEYS_MAX 1000000u
 
@@ -23,23 +23,33 @@ struct key_sizes key_range_sizes(uint32_t count, uint32_t value_bytes)
     return total;
 }
 
-void key_range_fill_row(const struct key_range *range, struct key_row *row, uint32_t key)
+void key_range_fill_row(struct world *world, struct keyspace *keys, struct key_row *row,
+                        uint32_t key)
 {
+    const struct key_range *range = &keys->range;
     if (key >= range->count)
         return;
     row->holds = range->position;
     row->use = range->use;
+    if (range->rowless_sessions != 0)
+        session_keys_fill_row(world, keys, row, key);
 }
 
 void key_range_apply(struct world *world, struct keyspace *keys, uint32_t position)
 {
     const struct journal_entry *entry = journal_entry(world, position);
-    const struct key_sizes sizes = key_range_sizes(entry->key, entry->value_bytes);
+    struct key_sizes sizes = key_range_sizes(entry->key, entry->value_bytes);
     struct key_row *row;
     keys->range = (struct key_range){
         .position = position, .count = entry->key, .value_bytes = entry->value_bytes};
+    if (position == journal_get_sessions(world)->position) {
+        sizes = session_keys_sizes(entry->key, entry->value_bytes);
+        keys->range.rowless_sessions = entry->key;
+        keys->expires += entry->key;
+    }
+
     for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;)
-        key_range_fill_row(&keys->range, row, key);
+        key_range_fill_row(world, keys, row, key);
     keys->keys += entry->key;
     keys->data_bytes += sizes.data_bytes;
     keys->rdb_bytes += sizes.rdb_bytes;

@@ -92,7 +92,7 @@ static struct key_slot ensure_key_block(struct world *world, struct keyspace *ke
     keys->blocks++;
     for (uint32_t key = block << KEY_BLOCK_SHIFT;
          key < keys->range.count && key >> KEY_BLOCK_SHIFT == block; key++)
-        key_range_fill_row(&keys->range, row_at(world, keys, keys->blocks, key), key);
+        key_range_fill_row(world, keys, row_at(world, keys, keys->blocks, key), key);
     return slots_of(world, keys)[index] = (struct key_slot){block, keys->blocks};
 }
 

@@ -6,6 +6,7 @@
 #include "sim/redis/keyspace.h"
 #include "sim/net/payload.h"
 #include "sim/net/resp.h"
+#include "sim/redis/session_keys.h"
 
 /* --- names ------------------------------------------------------------------------------------ */
 
@@ -127,6 +128,9 @@ uint32_t key_of(struct world *world, struct string name, bool make)
     uint32_t number = numbered(name, "k:", KEY_NUMBER_MASK);
     if (number != UINT32_MAX && key_is_numbered(world, number))
         return number;
+    number = session_keys_find(world, name);
+    if (number != UINT32_MAX)
+        return number;
     number = numbered(name, "key:", KEY_NUMBERED_MAX);
     if (number != UINT32_MAX)
         return (uint32_t)FAMILY_KEY << KEY_FAMILY_SHIFT | number;
@@ -165,6 +169,8 @@ uint32_t key_bytes(const struct world *world, uint32_t key)
     uint32_t number = key & KEY_NUMBER_MASK;
     switch (key >> KEY_FAMILY_SHIFT) {
     case FAMILY_K:
+        if (session_keys_contain(world, key))
+            return SESSION_KEY_BYTES;
         return 2 + resp_digits(number);
     case FAMILY_KEY:
         return 4 + resp_digits(number);
@@ -179,6 +185,10 @@ static void key_add_name(struct text *text, const struct world *world, uint32_t 
     uint32_t family = key >> KEY_FAMILY_SHIFT;
     if (family == FAMILY_NAMED) {
         text_add(text, arena_at(&world->region, name_at(world, number)->words));
+        return;
+    }
+    if (session_keys_contain(world, key)) {
+        session_keys_append_name(text, key);
         return;
     }
     text_add(text, family == FAMILY_K ? "k:" : "key:");

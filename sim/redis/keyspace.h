@@ -67,6 +67,10 @@ struct key_range {
     uint32_t count;    /* It is 0 if there is no range. */
     uint32_t value_bytes;
     uint32_t use; /* The `use` of a key that nobody has touched. */
+
+    /* The rest is 0 unless the keys are sessions. */
+    uint32_t rowless_sessions; /* Those that have no row yet. */
+    uint32_t next_due;         /* The sessions before this one have rows, and are due to expire. */
 };
 
 struct keyspace {
@@ -109,7 +113,8 @@ static inline struct key_row *key_find(struct world *world, struct keyspace *key
 }
 void key_range_apply(struct world *world, struct keyspace *keys, uint32_t position);
 /* Makes a row without a value hold its key, if that key is in the range. */
-void key_range_fill_row(const struct key_range *range, struct key_row *row, uint32_t key);
+void key_range_fill_row(struct world *world, struct keyspace *keys, struct key_row *row,
+                        uint32_t key);
 /* Gives each key of the range a row, so that key_next finds it.  Returns false for too many. */
 bool key_range_create_rows(struct world *world, struct keyspace *keys);
 /* Whether k:N has N as its number.  A counted range may exceed KEY_NUMBERED_MAX. */
@@ -189,6 +194,9 @@ void key_row_apply(struct world *world, struct keyspace *keys, struct key_row *r
 void keyspace_forget(struct world *world, struct keyspace *keys);
 /* Until when an object keeps its small encoding: the store's settings. */
 void object_limit(const struct world *world, const struct keyspace *keys, struct object *object);
+/* Returns the row's extra, which it creates if necessary, or NULL if the region is full. */
+struct key_extra *key_ensure_extra(struct world *world, struct keyspace *keys, struct key_row *row,
+                                   uint32_t key);
 void extras_clear(struct world *world, struct keyspace *keys);
 /* The tables as a load makes them: of one size, at once. */
 void keyspace_settle(struct keyspace *keys);

@@ -5,6 +5,7 @@
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/session_keys.h"
 
 #define DUMP_NAME "dump.rdb"
 
@@ -147,6 +148,8 @@ struct snapshot_counts real_file_count_keys(struct world *world, uint32_t file)
     const struct region saved_region = region_lend(&world->region);
     const struct key_row *row;
     rebuild_snapshot_keys(world, file, &keys);
+    session_keys_create_due_rows(world, &keys);
+    counts.expires = keys.range.rowless_sessions;
     for (uint32_t key = UINT32_MAX; (row = key_next(world, &keys, &key)) != NULL;) {
         const uint64_t expire_ms = row->holds != 0 ? key_expire_ms(world, &keys, row) : 0;
         counts.expires += expire_ms != 0;

@@ -237,6 +237,14 @@ const struct parameter store_parameters[] = {
          "part command by command. By default, Redis rewrites the AOF at 100%",
          "dataset의 AOF가 마지막 재작성 이후 커진 비율. 재시작할 때 이 부분은 명령을 하나씩 다시 "
          "실행합니다. 기본 설정에서는 100%가 되면 재작성합니다"},
+    [STORE_DATASET_SESSION_TTL] =
+        {"dataset_session_ttl", UNIT_DURATION, 0, 365 * 86400 * SECOND_NS, "0s", NULL, true,
+         "Makes the keys of dataset= sessions such as session:5b1f09c4, with between half and "
+         "all of this TTL left. k:N remains another name for each. No other store may have a "
+         "dataset",
+         "dataset의 키를 session:5b1f09c4 같은 세션으로 만듭니다. 남은 TTL은 이 값의 절반에서 "
+         "전부 사이이고, k:N으로도 같은 키를 가리킬 수 있습니다. 다른 스토어에는 dataset이 없어야 "
+         "합니다"},
     [STORE_OVERWRITES] =
         {"overwrites", UNIT_RATE, 0, 10000000 * RATE_ONE, "0/s", NULL, true,
          "Background writes to random keys of dataset=, counted in batches of 10 ms. They cost "

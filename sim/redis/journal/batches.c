@@ -66,3 +66,17 @@ uint32_t journal_range_keys(const struct world *world)
     const struct journal *journal = journal_of(world);
     return journal == NULL ? 0 : journal->range_keys;
 }
+
+const struct session_range *journal_get_sessions(const struct world *world)
+{
+    static const struct session_range none = {0};
+    const struct journal *journal = journal_of(world);
+    if (journal == NULL)
+        return &none;
+    return &journal->sessions;
+}
+
+void journal_set_sessions(struct world *world, struct session_range sessions)
+{
+    journal_of(world)->sessions = sessions;
+}

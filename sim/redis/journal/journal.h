@@ -140,6 +140,16 @@ struct journal_batches journal_count_batches(const struct world *world, uint32_t
 uint64_t journal_overwrites_above(const struct world *world, uint32_t redis_id, uint64_t position);
 /* Returns the number of keys in the world's largest counted range, or 0 if there is none. */
 uint32_t journal_range_keys(const struct world *world);
+
+/* The counted range whose keys are sessions (sim/redis/session_keys.h).  They expire at even
+ * intervals, in the order of their numbers. */
+struct session_range {
+    uint32_t position, count; /* Of its OP_RANGE. Both are 0 if the world has no such range. */
+    uint64_t first_expire_ms, last_expire_ms;
+};
+const struct session_range *journal_get_sessions(const struct world *world);
+void journal_set_sessions(struct world *world, struct session_range sessions);
+
 /* These return the last position that the server ever held, and the last position of the
  * journal. */
 uint64_t journal_end_position(const struct world *world, uint32_t store);

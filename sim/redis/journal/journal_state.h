@@ -113,6 +113,7 @@ struct journal {
     uint32_t range_keys;        /* See journal_range_keys. */
     struct vector ticks;        /* struct journal_tick */
     uint64_t next_tick_ns;
+    struct session_range sessions;
 };
 
 void journal_add_tick(struct world *world, struct journal *journal, uint32_t position);

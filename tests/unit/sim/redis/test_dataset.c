@@ -177,6 +177,48 @@ static void one_set_applies_all_its_settings_to_the_dataset(void **state)
     plain_close(world);
 }
 
+static void sessions_have_names_and_ttls_that_survive_a_restart(void **state)
+{
+    struct world *world = open_store("dataset=1MB dataset_session_ttl=100s");
+    const int64_t keys = plain_metric(world, "cache.keys");
+    (void)state;
+    assert_in_range(keys, 800, 900);
+    assert_non_null(strstr(plain_answer(world, "tell cache SCAN 0"), "session:f9568375"));
+    assert_non_null(strstr(plain_answer(world, "tell cache INFO keyspace"), "avg_ttl=74"));
+    assert_non_null(strstr(plain_answer(world, "tell cache PTTL session:5b1f09c4"), "49"));
+
+    /* Both names lead to one key, and the other sessions keep their TTLs. */
+    plain_say(world, "tell cache DEL k:1");
+    assert_non_null(strstr(plain_answer(world, "tell cache TTL session:f9568375"), "-2"));
+    plain_say(world, "tell cache SAVE");
+    run_more_ms(world, 500);
+    plain_say(world, "restart cache");
+    run_more_ms(world, 3000);
+    same(world, "cache.keys", keys - 1);
+    same(world, "cache.expires", keys - 1);
+
+    plain_run_ms(world, 75000);
+    between(world, "cache.keys", keys / 2 - 10, keys / 2 + 10);
+    plain_run_ms(world, 101000);
+    same(world, "cache.keys", 0);
+    same(world, "cache.expires", 0);
+    assert_int_not_equal(plain_try(world, "add store other on redis-2 dataset=1MB").id, ERROR_NONE);
+    plain_close(world);
+}
+
+static void a_volatile_policy_evicts_untouched_sessions(void **state)
+{
+    struct world *world =
+        open_store("dataset=10MB dataset_session_ttl=1d maxmemory-policy=volatile-lru");
+    const int64_t keys = plain_metric(world, "cache.keys");
+    (void)state;
+    plain_say(world, "tell cache CONFIG SET maxmemory 6mb");
+    run_more_ms(world, 1000);
+    between(world, "cache.keys", keys * 4 / 10, keys * 6 / 10);
+    same(world, "cache.expires", plain_metric(world, "cache.keys"));
+    plain_close(world);
+}
+
 /* Returns a reader's longest wait while `command` deletes a set of 20,000 members. */
 static int64_t measure_deletion_ns(const char *settings, const char *command)
 {
@@ -212,6 +254,8 @@ int main(void)
         cmocka_unit_test(a_replica_receives_the_whole_range),
         cmocka_unit_test(a_restart_without_persistence_reports_the_lost_keys),
         cmocka_unit_test(one_set_applies_all_its_settings_to_the_dataset),
+        cmocka_unit_test(sessions_have_names_and_ttls_that_survive_a_restart),
+        cmocka_unit_test(a_volatile_policy_evicts_untouched_sessions),
         cmocka_unit_test(deleting_a_large_set_blocks_unless_it_is_lazy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
