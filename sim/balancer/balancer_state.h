@@ -156,7 +156,8 @@ struct stand_by {
 
 /* What nginx's files do with one class of requests, beyond what the parameters say. */
 struct loaded_route {
-    uint32_t flags; /* The HEAD_ flags that the backend receives. */
+    uint16_t flags;         /* The HEAD_ flags that the backend receives. */
+    uint16_t drops_deflate; /* See struct forwarding. */
     /* The path that the backend receives.  If no location proxies the request, this is the file
      * that error.log reports as missing, or "". */
     char path[124];

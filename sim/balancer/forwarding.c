@@ -5,10 +5,12 @@
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/nginx_parameters.h"
+#include "sim/net/ws.h"
 #include "sim/nginx_conf/nginx_conf.h"
 
-#define BROWSER_HOST "site.example"
-#define HEAD_HEADERS 6
+#define BROWSER_HOST      "site.example"
+#define HEAD_HEADERS      6
+#define DEFLATE_EXTENSION "permessage-deflate"
 
 static const struct request_head browser_request = {.host = BROWSER_HOST,
                                                     .connection = "keep-alive"};
@@ -83,6 +85,19 @@ static struct request_head forwarding_evaluate(const struct nginx_conf *conf,
     return result;
 }
 
+static bool forwarding_drops_deflate(const struct nginx_conf *conf,
+                                     const struct nginx_directive *pass, const char *path)
+{
+    struct nginx_header headers[HEAD_HEADERS + 1];
+    struct nginx_request request = forwarding_request(path, &browser_handshake, headers);
+    headers[request.header_count++] =
+        (struct nginx_header){"Sec-WebSocket-Extensions", DEFLATE_EXTENSION};
+
+    struct nginx_forwarded sent;
+    nginx_conf_forward(conf, pass, &request, &sent);
+    return strstr(sent.extensions.value, DEFLATE_EXTENSION) == NULL;
+}
+
 static enum forwarded_host forwarding_classify_host(const struct request_head *head)
 {
     if (head->has_invalid_host)
@@ -131,6 +146,8 @@ struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
                       (flags & (HEAD_NO_KEY | HEAD_NO_VERSION));
     if (ws_pass == NULL)
         result.locations |= LOCATION_NO_WS;
+    else
+        result.drops_deflate = forwarding_drops_deflate(conf, ws_pass, ws_path);
     if (http_pass == NULL)
         result.locations |= LOCATION_NO_HTTP;
     return result;
@@ -207,6 +224,10 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
         request->flags |= HEAD_NO_UPGRADE;
     if (parameter_get(world, id, BALANCER_WS_CONNECTION) == 0)
         request->flags |= HEAD_NO_CONNECTION;
+    if (balancer_of(world, id)->handshake.drops_deflate && (request->flags & WS_FLAG_DEFLATE)) {
+        request->flags &= (uint16_t)~WS_FLAG_DEFLATE;
+        request->bytes -= (uint32_t)strlen(WS_DEFLATE_OFFER);
+    }
     return (missing & LOCATION_NO_WS) == 0;
 }
 

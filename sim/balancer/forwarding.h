@@ -33,6 +33,7 @@ struct forwarding {
     /* The paths that the backend receives, and the HEAD_ flags that no parameter stands for. */
     char http_path[FORWARDED_PATH_BYTES], ws_path[FORWARDED_PATH_BYTES];
     uint16_t http_flags, ws_flags;
+    bool drops_deflate; /* The backend does not receive a handshake's offer of compression. */
 };
 
 /* Returns the proxy_pass that takes a browser's request at port 80 of an address, or NULL. */

@@ -350,7 +350,8 @@ static void site_put_names(struct balancer *balancer, const struct nginx_conf *c
 static void site_put_routes(struct balancer *balancer, const struct forwarding *forwarding)
 {
     balancer->page = (struct loaded_route){.flags = forwarding->http_flags};
-    balancer->handshake = (struct loaded_route){.flags = forwarding->ws_flags};
+    balancer->handshake = (struct loaded_route){.flags = forwarding->ws_flags,
+                                                .drops_deflate = forwarding->drops_deflate};
     text_add(&TEXT(balancer->page.path), forwarding->http_path);
     text_add(&TEXT(balancer->handshake.path), forwarding->ws_path);
 }

@@ -252,6 +252,10 @@ void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_direct
         forwarded->proto.count = 1;
         expand_scheme(&evaluation, &TEXT(forwarded->proto.value));
     }
+
+    /* A handshake works without this header, so it never makes the result uncertain. */
+    forward_header(&evaluation, "Sec-WebSocket-Extensions", "$http_sec_websocket_extensions",
+                   &forwarded->extensions);
 }
 
 bool nginx_directive_is_evaluated(const struct nginx_directive *directive)

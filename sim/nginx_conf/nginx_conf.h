@@ -149,6 +149,7 @@ struct nginx_forwarded {
     struct nginx_forwarded_header host, upgrade, connection, origin;
     struct nginx_forwarded_header key, version; /* Sec-WebSocket-Key and Sec-WebSocket-Version. */
     struct nginx_forwarded_header proto;        /* X-Forwarded-Proto. */
+    struct nginx_forwarded_header extensions;   /* Sec-WebSocket-Extensions. */
     bool is_http_1_1;
     bool is_uncertain; /* A value depends on something that only lenient reading accepts. */
 };
