@@ -75,6 +75,7 @@ static bool config_files_may_create(struct file_tree tree, const struct tree_ent
         !file_tree_contains("/etc", parent.path))
         return true;
     return file_tree_contains(DEFAULTS_DIRECTORY, parent.path) ||
+           file_tree_contains(CRON_DAILY_DIRECTORY, parent.path) ||
            file_tree_contains(NGINX_DIRECTORY, parent.path) ||
            file_tree_contains("/etc/redis", parent.path) ||
            file_tree_contains("/root", parent.path) || file_tree_contains("/tmp", parent.path);
@@ -240,6 +241,7 @@ void config_files_make_parent(struct world *world, uint32_t machine, const char 
     if (path[0] == '/' && parent.source == TREE_NONE && strlen(path) <= FILE_TREE_PATH_MAX &&
         file_change_count_user_files(tree) + 1 < FILE_TREE_COPIES_MAX &&
         (str_equals(parent.path, DEFAULTS_DIRECTORY) ||
+         str_equals(parent.path, CRON_DAILY_DIRECTORY) ||
          str_equals(file_tree_find(tree, parent.path, "..").path, "/opt")))
         text_file_create(world, machine, parent.path, DATA_FOLDER);
 }

@@ -22,6 +22,9 @@ bool config_files_accepts(struct world *world, uint32_t id, const struct text *t
 void config_files_expose(struct world *world, uint32_t machine, const char *path);
 void config_files_collect(struct world *world);
 
+/* A world may put scripts here as evidence, but nothing runs them. */
+#define CRON_DAILY_DIRECTORY "/etc/cron.daily"
+
 enum config_access { CONFIG_FILE_FIXED, CONFIG_FILE_NEW, CONFIG_FILE_EXISTS };
 /* Returns whether an absolute path can be edited, and appends the file if it exists. */
 enum config_access config_files_open(const struct world *world, uint32_t machine, const char *path,

@@ -1,5 +1,6 @@
 /*
- * Fuzzes the readers of application.yml and of the environment file, by using the input as each.
+ * Fuzzes the readers of application.yml, application.properties and the environment file, by using
+ * the input as each.
  *
  * With FUZZER, libFuzzer drives the test. Otherwise, main damages both files for a fixed number of
  * iterations.
@@ -21,11 +22,11 @@ static const char sample_environment[] =
     "# a comment\nDB='db-2'\nexport A=b\\\nc\nJAVA_OPTS=\"-Xms64m -Xmx1g -XX:+UseSerialGC \\\n"
     "-XX:MaxRAMPercentage=75.5 -Dserver.port=81 '-Da=b c' -Xss1m -XX:HeapDumpPath=/tmp\"\n";
 
-static bool is_accepted(const char *environment, const char *yaml)
+static bool is_accepted(const char *environment, const char *yaml, const char *properties)
 {
     static struct app_config config;
     config = (struct app_config){.ram_bytes = 1u << 30, .cores = 2, .drivers = 1u << SQL_MYSQL};
-    const bool is_valid = app_config_read(&config, environment, yaml);
+    const bool is_valid = app_config_read(&config, environment, yaml, properties);
     const struct app_settings *settings = &config.settings;
     if (is_valid != (config.problem == APP_PROBLEM_NONE))
         abort();
@@ -47,8 +48,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (text == NULL)
         abort();
     memcpy(text, data, size);
-    is_accepted(sample_environment, text);
-    is_accepted(text, sample_yaml);
+    is_accepted(sample_environment, text, NULL);
+    is_accepted(sample_environment, sample_yaml, text);
+    is_accepted(text, sample_yaml, NULL);
     free(text);
     return 0;
 }
@@ -77,7 +79,7 @@ static void try_damaged(const char *sample, uint64_t *state)
 int main(int count, char **words)
 {
     uint64_t state = 1;
-    if (!is_accepted(sample_environment, sample_yaml))
+    if (!is_accepted(sample_environment, sample_yaml, NULL))
         return 1;
 
     for (long rounds = count > 1 ? strtol(words[1], NULL, 10) : 2000; rounds > 0; rounds--) {

@@ -43,6 +43,8 @@ struct app_edit {
 };
 /* Returns false, with an error, if an application reads the file and the lab could not. */
 bool app_check_edit(const struct world *world, const struct app_edit *edit, struct error *error);
+/* Returns whether this looks like a configuration file of an application that does not read it. */
+bool app_ignores_file(const struct world *world, uint32_t machine, const char *path);
 /* Appends, with commas, the new or changed settings that have no effect in the lab. */
 void app_append_ignored(struct text *list, const struct world *world, const struct app_edit *edit);
 

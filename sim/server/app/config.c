@@ -184,7 +184,8 @@ bool app_property_expand(struct app_config *config, const char *value, struct te
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-bool app_config_read(struct app_config *config, const char *environment, const char *yaml)
+bool app_config_read(struct app_config *config, const char *environment, const char *yaml,
+                     const char *properties)
 {
     if (environment == NULL)
         return app_config_fail(config, APP_PROBLEM_ENVIRONMENT,
@@ -193,7 +194,8 @@ bool app_config_read(struct app_config *config, const char *environment, const c
 
     /* Spring Boot starts without application.yml, and only then misses the properties. */
     if (!app_environment_read(config, environment) || !app_jvm_options_read(config) ||
-        (yaml != NULL && !app_yaml_read(config, yaml)))
+        (yaml != NULL && !app_yaml_read(config, yaml)) ||
+        (properties != NULL && !app_properties_read(config, properties)))
         return false;
     const bool is_bound = app_settings_bind(config);
 

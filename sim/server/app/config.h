@@ -1,6 +1,7 @@
 /*
  * The readers of a Spring Boot application's configuration: systemd's environment file, the JVM's
- * options and application.yml.  They depend on no world, and stop at the first problem.
+ * options, application.yml and application.properties.  They depend on no world, and stop at the
+ * first problem.
  *
  * The messages were recorded from OpenJDK 17 and Spring Boot 3.5 with Hibernate 6.6.
  */
@@ -36,11 +37,16 @@ struct app_settings {
 };
 
 /* A source overrides the ones before it. */
-enum app_source { APP_SOURCE_YAML, APP_SOURCE_ENVIRONMENT, APP_SOURCE_SYSTEM };
+enum app_source {
+    APP_SOURCE_YAML,
+    APP_SOURCE_PROPERTIES,
+    APP_SOURCE_ENVIRONMENT,
+    APP_SOURCE_SYSTEM
+};
 
 struct app_property {
     uint16_t name, value;  /* Offsets in `strings`.  A YAML key's name is its whole path. */
-    uint16_t line, column; /* Of a YAML value, from 1. */
+    uint16_t line, column; /* Of a value in a file, from 1. */
     uint16_t parent;       /* The index of the YAML key above it, plus 1, or 0. */
     uint8_t source;        /* enum app_source */
     bool has_value;        /* False for a YAML key that has keys or items below it. */
@@ -68,9 +74,10 @@ struct app_config {
     char strings[2 * TEXT_FILE_BYTES_MAX];
 };
 
-/* Reads both files, each of which is NULL if it is missing.  Returns false if there is a problem.
+/* Reads the files, each of which is NULL if it is missing.  Returns false if there is a problem.
  * So do all of the functions below that return a bool without further comment. */
-bool app_config_read(struct app_config *config, const char *environment, const char *yaml);
+bool app_config_read(struct app_config *config, const char *environment, const char *yaml,
+                     const char *properties);
 
 /* --- The stages ------------------------------------------------------------------------------- */
 
@@ -78,6 +85,7 @@ bool app_environment_read(struct app_config *config, const char *text);
 /* Reads JAVA_OPTS, and sets the heap, the collector and the system properties. */
 bool app_jvm_options_read(struct app_config *config);
 bool app_yaml_read(struct app_config *config, const char *text);
+bool app_properties_read(struct app_config *config, const char *text);
 /* Binds the properties to the remaining settings. */
 bool app_settings_bind(struct app_config *config);
 

@@ -5,6 +5,8 @@
 #include "sim/server/app/config.h"
 #include "sim/server/server_state.h"
 
+#define APP_PATH_BYTES 512
+
 static const struct error_code app_path_not_absolute = {
     .message = {{"`{0}` must be an absolute path without `.`, `..` or `//`",
                  "`{0}`: `.`, `..`, `//`가 없는 절대 경로여야 합니다"}}};
@@ -20,6 +22,24 @@ static const char *app_path(const struct world *world, uint32_t id, unsigned par
         return "";
     const uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
     return string_at(world, (ref)values[parameter]);
+}
+
+static void app_append_directory(struct text *text, const struct world *world, uint32_t id)
+{
+    const char *path = app_path(world, id, SERVER_CONFIG_FILE);
+    text_add_bytes(text, path, (size_t)(strrchr(path, '/') - path));
+}
+
+/* Spring Boot also reads this file beside application.yml.  The path is "" if that has another
+ * name. */
+static const char *app_properties_path(struct text *path, const struct world *world, uint32_t id)
+{
+    const char *name = strrchr(app_path(world, id, SERVER_CONFIG_FILE), '/');
+    if (name != NULL && list_has("application.yml application.yaml", name + 1)) {
+        app_append_directory(path, world, id);
+        text_add(path, "/application.properties");
+    }
+    return path->at;
 }
 
 bool app_has_files(const struct world *world, uint32_t id)
@@ -53,9 +73,11 @@ uint32_t app_find_on_machine(const struct world *world, uint32_t machine)
 
 uint32_t app_find_reader(const struct world *world, uint32_t machine, const char *path)
 {
+    char properties[APP_PATH_BYTES];
     for (uint32_t id = 0; path[0] != '\0' && (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (component_at(world, id)->machine == machine &&
             (strcmp(app_path(world, id, SERVER_CONFIG_FILE), path) == 0 ||
+             strcmp(app_properties_path(&TEXT_CLEARED(properties), world, id), path) == 0 ||
              strcmp(app_path(world, id, SERVER_ENVIRONMENT_FILE), path) == 0))
             return id;
     return 0;
@@ -71,12 +93,6 @@ void app_append_paths(struct text *list, const struct world *world, uint32_t id)
             text_add(list, ", ");
         text_add(list, path);
     }
-}
-
-static void app_append_directory(struct text *text, const struct world *world, uint32_t id)
-{
-    const char *path = app_path(world, id, SERVER_CONFIG_FILE);
-    text_add_bytes(text, path, (size_t)(strrchr(path, '/') - path));
 }
 
 bool app_append_jar_path(struct text *text, const struct world *world, uint32_t id)
@@ -140,6 +156,7 @@ static bool app_read_edited(const struct world *world, uint32_t id, const struct
                             struct app_config *config)
 {
     char environment[TEXT_FILE_BYTES_MAX + 1], yaml[TEXT_FILE_BYTES_MAX + 1];
+    char properties[TEXT_FILE_BYTES_MAX + 1], properties_path[APP_PATH_BYTES];
     const uint32_t machine = component_at(world, id)->machine;
     memset(config, 0, sizeof *config);
     config->ram_bytes = parameter_get(world, machine, MACHINE_RAM);
@@ -150,7 +167,9 @@ static bool app_read_edited(const struct world *world, uint32_t id, const struct
         config,
         app_load(world, id, app_path(world, id, SERVER_ENVIRONMENT_FILE), edit,
                  &TEXT_CLEARED(environment)),
-        app_load(world, id, app_path(world, id, SERVER_CONFIG_FILE), edit, &TEXT_CLEARED(yaml)));
+        app_load(world, id, app_path(world, id, SERVER_CONFIG_FILE), edit, &TEXT_CLEARED(yaml)),
+        app_load(world, id, app_properties_path(&TEXT_CLEARED(properties_path), world, id), edit,
+                 &TEXT_CLEARED(properties)));
 }
 
 bool app_read_files(const struct world *world, uint32_t id, struct app_config *config)
@@ -184,6 +203,20 @@ static bool app_has_line(const char *lines, const char *line, size_t bytes)
         lines += strcspn(lines, "\n");
     }
     return false;
+}
+
+bool app_ignores_file(const struct world *world, uint32_t machine, const char *path)
+{
+    const char *extension = strrchr(path, '.');
+    const uint32_t id = app_find_on_machine(world, machine);
+    if (id == 0 || extension == NULL || !list_has(".yml .yaml .properties .env .conf", extension))
+        return false;
+
+    char directory[APP_PATH_BYTES];
+    struct text text = TEXT_CLEARED(directory);
+    app_append_directory(&text, world, id);
+    text_add_char(&text, '/');
+    return strncmp(path, directory, text.used) == 0 && app_find_reader(world, machine, path) == 0;
 }
 
 void app_append_ignored(struct text *list, const struct world *world, const struct app_edit *edit)

@@ -67,6 +67,9 @@ static bool app_fail_binding(struct app_config *config, const struct app_value *
     if (property->source == APP_SOURCE_YAML)
         text_printf(&TEXT(origin), "URL [file:application.yml] - %u:%u", property->line,
                     property->column);
+    else if (property->source == APP_SOURCE_PROPERTIES)
+        text_printf(&TEXT(origin), "URL [file:application.properties] - %u:%u", property->line,
+                    property->column);
     else if (property->source == APP_SOURCE_ENVIRONMENT)
         text_printf(&TEXT(origin), "System Environment Property \"%s\"", written);
     else

@@ -169,17 +169,25 @@ static void edit_note_ignored_settings(struct job *job, const char *path, const 
     char names[400];
     app_append_ignored(&TEXT_CLEARED(names), job->world,
                        &(struct app_edit){job->machine, path, contents});
-    if (names[0] == '\0')
+    const bool is_unread = app_ignores_file(job->world, job->machine, path) ||
+                           file_tree_contains(CRON_DAILY_DIRECTORY, path);
+    if (names[0] == '\0' && !is_unread)
         return;
 
     struct text output = TEXT(job->shell->output);
     output.used = strlen(output.at);
     if (output.used != 0)
         text_add_char(&output, '\n');
-    text_printf(&output,
-                tr(job->language, "Note: these settings have no effect in the lab: %s",
-                   "참고: 다음 설정은 시뮬레이션에 반영되지 않습니다: %s"),
-                names);
+    if (is_unread)
+        text_printf(&output,
+                    tr(job->language, "Note: this file has no effect in the lab: %s",
+                       "참고: 이 파일은 시뮬레이션에 반영되지 않습니다: %s"),
+                    path);
+    else
+        text_printf(&output,
+                    tr(job->language, "Note: these settings have no effect in the lab: %s",
+                       "참고: 다음 설정은 시뮬레이션에 반영되지 않습니다: %s"),
+                    names);
 }
 
 /* Ends the job with the command that turns `old` into `edited`. */

@@ -24,8 +24,8 @@ static const struct scope_topic {
     {"crontab cron anacron",
      "",
      "",
-     {{"cron is not simulated, and this host has no cron job. Run a job's command yourself",
-       "cron은 시뮬레이션하지 않으며, 이 호스트에는 cron 작업이 없습니다. 예약할 명령은 직접 "
+     {{"cron is not simulated, so no job runs by itself. Run a job's command yourself",
+       "cron은 시뮬레이션하지 않으므로 작업이 저절로 실행되지 않습니다. 예약할 명령은 직접 "
        "실행하세요"}}},
     {.programs = NULL}};
 

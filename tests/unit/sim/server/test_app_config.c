@@ -16,11 +16,16 @@
 
 static struct app_config config;
 
-static bool read_files(const char *environment, const char *yaml)
+static bool read_all_files(const char *environment, const char *yaml, const char *properties)
 {
     config =
         (struct app_config){.ram_bytes = MEBIBYTES(1024), .cores = 2, .drivers = 1 << SQL_MYSQL};
-    return app_config_read(&config, environment, yaml);
+    return app_config_read(&config, environment, yaml, properties);
+}
+
+static bool read_files(const char *environment, const char *yaml)
+{
+    return read_all_files(environment, yaml, NULL);
 }
 
 static void expect_problem(const char *environment, const char *yaml, enum app_problem problem,
@@ -241,14 +246,41 @@ static void every_spelling_gives_the_same_settings(void **unused)
     }
 }
 
+/* The syntax is that of Spring Boot's OriginTrackedPropertiesLoader. */
+static void properties_override_yaml_but_not_the_environment(void **unused)
+{
+    static const char *const spellings[] = {
+        "chat.inbound-threads=12",         "  chat.inboundThreads : 12\r\n",
+        "chat.inbound-threads 12\n",       "# a\n! b\n\nchat.inbound-threads=1\\\n   2\n",
+        "chat.inbound\\-threads=\\1\\2\\", "chat.inbound-threads=3\nchat.inbound-threads=12\n"};
+    (void)unused;
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
+        assert_true(read_all_files("", VALID, spellings[i]));
+        assert_int_equal(config.settings.inbound_threads, 12);
+        assert_string_equal(config.ignored, "");
+    }
+
+    assert_true(read_all_files("CHAT_INBOUNDTHREADS=7", VALID, "chat.inbound-threads=12"));
+    assert_int_equal(config.settings.inbound_threads, 7);
+    assert_true(read_all_files("", VALID, "a.b=\"c\" # d"));
+    assert_string_equal(config.ignored, "a.b\t\"c\" # d\n");
+
+    assert_false(read_all_files("", VALID, "\nserver.port=x"));
+    assert_non_null(strstr(config.message, "URL [file:application.properties] - 2:13"));
+    assert_false(read_all_files("", VALID, "#---\nspring.config.activate.on-profile=dev"));
+    assert_int_equal(config.problem, APP_PROBLEM_UNSUPPORTED);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(yaml_errors_are_snakeyamls),
-                                       cmocka_unit_test(wrong_values_fail_as_in_spring),
-                                       cmocka_unit_test(wrong_options_stop_the_jvm),
-                                       cmocka_unit_test(the_jvm_chooses_its_heap),
-                                       cmocka_unit_test(sources_override_each_other),
-                                       cmocka_unit_test(the_rest_is_noted_or_refused),
-                                       cmocka_unit_test(every_spelling_gives_the_same_settings)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(yaml_errors_are_snakeyamls),
+        cmocka_unit_test(wrong_values_fail_as_in_spring),
+        cmocka_unit_test(wrong_options_stop_the_jvm),
+        cmocka_unit_test(the_jvm_chooses_its_heap),
+        cmocka_unit_test(sources_override_each_other),
+        cmocka_unit_test(properties_override_yaml_but_not_the_environment),
+        cmocka_unit_test(the_rest_is_noted_or_refused),
+        cmocka_unit_test(every_spelling_gives_the_same_settings)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
