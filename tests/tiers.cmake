@@ -76,7 +76,7 @@ label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|les
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks
             chrome embed file_editor)
 label_tests(costly NAMED "meeting(_(answers|explore|kept|live|numbers|questions|rounds|summary|topics))?" share_text app_design design_menus
-            level_designs incident_check diagnosis_screen "oncall(_closed)?" app_on_call on_call_group "verdicts(_incidents)?")
+            level_designs incident_check "diagnosis_(screen|verdicts)" "oncall(_closed)?" app_on_call on_call_group "verdicts(_incidents)?")
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies "world_(waiting-room|load-time-formats)"
             "lesson_..-(second-server|cache-dies|retry-storm|stale-cache|n-plus-one|unique-ids|news-feed)")

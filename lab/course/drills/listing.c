@@ -29,24 +29,32 @@ static bool drill_has_readable_world(const char *folder)
     return is_readable;
 }
 
-/* Returns false if a file is missing or a text has an error, which opening the drill reports. */
-static bool drill_read_listing(const char *folder, struct drill_listing *listing)
+bool drill_read_folder_texts(struct lesson_text texts[LANGUAGES], struct drill_listing *about,
+                             const char *folder)
 {
     char *sources[LANGUAGES], ignored[DRILL_IGNORED_ERROR_BYTES];
-    bool is_valid = drill_has_readable_world(folder);
+    bool is_valid = true;
     for (enum language i = 0; i < LANGUAGES; i++) {
         sources[i] = drill_read_source(folder, i);
         is_valid = is_valid && sources[i];
     }
 
-    struct lesson_text *texts = xcalloc(LANGUAGES, sizeof *texts);
     is_valid =
-        is_valid && drill_read_texts(texts, listing, folder, sources, LANGUAGE_EN, &TEXT(ignored));
-
-    for (enum language i = 0; i < LANGUAGES; i++) {
-        lesson_text_release(&texts[i]);
+        is_valid && drill_read_texts(texts, about, folder, sources, LANGUAGE_EN, &TEXT(ignored));
+    for (enum language i = 0; i < LANGUAGES; i++)
         free(sources[i]);
-    }
+    return is_valid;
+}
+
+/* Returns false if a file is missing or a text has an error, which opening the drill reports. */
+static bool drill_read_listing(const char *folder, struct drill_listing *listing)
+{
+    struct lesson_text *texts = xcalloc(LANGUAGES, sizeof *texts);
+    const bool is_valid =
+        drill_has_readable_world(folder) && drill_read_folder_texts(texts, listing, folder);
+
+    for (enum language i = 0; i < LANGUAGES; i++)
+        lesson_text_release(&texts[i]);
     free(texts);
     return is_valid;
 }

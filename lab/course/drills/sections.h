@@ -24,5 +24,8 @@ void drill_text_path(struct text *path, const char *folder, enum language langua
 bool drill_read_texts(struct lesson_text texts[LANGUAGES], struct drill_listing *about,
                       const char *folder, char *const sources[LANGUAGES], enum language language,
                       struct text *error_text);
+/* Does the same for the folder's own files, and gives no reason for a failure (listing.c). */
+bool drill_read_folder_texts(struct lesson_text texts[LANGUAGES], struct drill_listing *about,
+                             const char *folder);
 
 #endif

@@ -77,12 +77,33 @@ static int console_page_draw_steps(const struct console_page *page, struct canva
     return rows + ui_paragraph(canvas, area, 0, STYLE_MUTED, text);
 }
 
+/* A narrow screen has one line for steps without an order. Returns the rows. */
+static int console_page_draw_checklist(const struct console_page *page, struct canvas *canvas,
+                                       struct rect area)
+{
+    char line[CONSOLE_TEXT_BYTES];
+    struct text text = TEXT(line);
+    text_printf(&text, UI_YOU("%s"), page->short_heading);
+    for (int i = 0; i < page->step_count; i++) {
+        const struct console_step *step = &page->steps[i];
+        const enum style style = step->is_done ? STYLE_TEXT : STYLE_MUTED;
+        text_printf(&text, "  %s " UI_STYLED("%s"), console_page_get_mark(page, i),
+                    UI_LETTER(style), step->short_title);
+    }
+
+    if (ui_width(line) > area.columns)
+        return 0;
+    return ui_paragraph(canvas, area, 0, STYLE_TEXT, line);
+}
+
 /* A narrow screen names only the current step, after the marks of all. Returns the rows. */
 static int console_page_draw_progress(const struct console_page *page, struct canvas *canvas,
                                       struct rect area)
 {
-    if (page->heading || !page->step_count)
+    if (!page->step_count)
         return 0;
+    if (page->heading)
+        return console_page_draw_checklist(page, canvas, area);
 
     char line[CONSOLE_TEXT_BYTES];
     struct text text = TEXT(line);

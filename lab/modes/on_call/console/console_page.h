@@ -27,6 +27,7 @@ struct console_caption {
 struct console_step {
     const char *title;
     bool is_done, is_current, has_failed;
+    const char *short_title; /* Only steps under a heading have one. */
 };
 
 struct console_button {
@@ -41,9 +42,9 @@ struct console_page {
     struct console_caption caption;
     console_page_part *draw_picture;
 
-    /* The left column. Steps under a heading have no order, and a narrow screen hides them. Of
-     * other steps it names the current one. */
-    const char *heading;
+    /* The left column. Steps under a heading have no order, and a narrow screen has them in
+     * one line if they fit. Of other steps it names the current one. */
+    const char *heading, *short_heading;
     struct console_step steps[CONSOLE_PAGE_STEPS];
     int step_count;
     const char *goal; /* May be NULL. */

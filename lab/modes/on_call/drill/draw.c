@@ -9,7 +9,9 @@ static void drill_view_append_progress(struct text *to, const struct model *mode
 {
     const struct drill *drill = drill_view_of(model)->drill;
     const enum language language = model->language;
-    if (drill_verdict(drill) == DRILL_PASSED)
+    if (drill_verdict(drill) == DRILL_PASSED && drill_used_hints(drill))
+        text_printf(to, "✓ %s", tr(language, "passed with hints", "힌트로 통과"));
+    else if (drill_verdict(drill) == DRILL_PASSED)
         text_printf(to, UI_GOOD("✓ %s"), tr(language, "passed", "통과"));
     else if (!drill_needs_test(drill))
         text_printf(to, UI_BAD("× %s"), tr(language, "failed", "실패"));
@@ -65,7 +67,8 @@ static void drill_view_list_steps(struct console_page *page, const struct drill 
     page->step_count = ui_min((int)drill_step_count(drill), CONSOLE_PAGE_STEPS);
     for (int i = 0; i < page->step_count; i++) {
         const struct drill_step step = drill_step(drill, (uint32_t)i);
-        page->steps[i] = (struct console_step){step.title, step.is_done, step.is_current, false};
+        page->steps[i] = (struct console_step){step.title, step.is_done, step.is_current, false,
+                                               step.short_title};
     }
 }
 

@@ -102,11 +102,15 @@ static void drill_view_describe_incident(struct console_page *page, const struct
     const enum language language = model->language;
     (void)texts;
     page->heading = tr(language, "Where you have looked", "확인한 곳");
-    page->buttons[0] = (struct console_button){
-        "test", model_say(model, &drill_view_get_layout(view)->test_label),
-        tr(language, "Test", "검증"), DRILL_TEST_ITEM,
-        drill_busy(view->drill) || drill_verdict(view->drill) == DRILL_PASSED};
-    page->buttons[1] = drill_view_make_undo_button(model, tr(language, "Take back", "되돌리기"));
+    page->short_heading = tr(language, "Checked", "확인한 곳");
+
+    /* Undo comes first, so that it keeps its place while Enter offers the test. */
+    const char *test_label = model_say(model, &drill_view_get_layout(view)->test_label);
+    page->buttons[0] = drill_view_make_undo_button(model, tr(language, "Take back", "되돌리기"));
+    if (page->enter_label != test_label)
+        page->buttons[1] = (struct console_button){
+            "test", test_label, tr(language, "Test", "검증"), DRILL_TEST_ITEM,
+            drill_busy(view->drill) || drill_verdict(view->drill) == DRILL_PASSED};
 }
 
 /* --- The table -------------------------------------------------------------------------------- */

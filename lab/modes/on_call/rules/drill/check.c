@@ -64,6 +64,23 @@ static void drill_check_symptom_labels(struct check *check, const struct drill *
     }
 }
 
+static void drill_check_details(struct check *check, const struct drill *drill,
+                                const struct lesson_text *text)
+{
+    const char *parent = "";
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
+        char item[DRILL_TEXT_BYTES];
+        text_printf(&TEXT(item), DRILL_REASON_FORMAT, parent, rule->name);
+        if (rule->kind == DRILL_REASON)
+            drill_require_item(check, text, DRILL_SECTION_CAPTIONS, item);
+        else if (rule->kind == DRILL_ACTION && strcmp(drill_word(rule, rule->action), "say") == 0)
+            drill_require_item(check, text, DRILL_SECTION_CAPTIONS,
+                               drill_word(rule, rule->action + 1));
+        else if (rule->kind <= DRILL_MISTAKE)
+            parent = rule->name;
+    }
+}
+
 static void drill_check_question(struct check *check, const struct lesson_text *text)
 {
     for (enum diagnosis_part part = 0; part < DIAGNOSIS_PARTS; part++)
@@ -100,6 +117,7 @@ static void drill_check_text(struct check *check, const struct drill *drill, enu
         drill_check_question(check, text);
 
     drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "passed");
+    drill_check_details(check, drill, text);
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
         if (rule->kind == DRILL_STEP || rule->kind == DRILL_TEST)
             drill_require_item(check, text, DRILL_SECTION_STEPS, rule->name);
@@ -126,6 +144,9 @@ static bool drill_has_seen(const struct drill *drill, const char *mistake)
 static bool drill_has_failed_with(const struct drill *drill, const char *caption)
 {
     const char *failure = drill->progress.failure;
+    const struct drill_rule *reason = drill_find_reason(drill, failure);
+    if (reason && strcmp(reason->name, caption) == 0)
+        return true;
     return strcmp(drill->advice.name, caption) == 0 || (failure && strcmp(failure, caption) == 0);
 }
 
@@ -255,7 +276,7 @@ uint32_t drill_check(const char *folder, unsigned seeds, enum language language,
         check_fail(&check, drill_spot(drill, drill->rules), ERROR_DRILL_MISSING,
                    "variant solution passes", NULL, NULL);
     for (const struct drill_rule *rule = drill->rules; seeds && rule->kind; rule++)
-        if (rule->kind == DRILL_MISTAKE && !drill_has_seen(drill, rule->name))
+        if (rule->kind == DRILL_MISTAKE && !rule->is_included && !drill_has_seen(drill, rule->name))
             check_fail(&check, drill_spot(drill, rule), ERROR_DRILL_UNSEEN, rule->name, NULL, NULL);
     for (enum language i = 0; i < LANGUAGES; i++)
         drill_check_text(&check, drill, i);

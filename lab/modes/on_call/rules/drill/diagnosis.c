@@ -14,20 +14,29 @@ static enum language diagnosis_get_language(const struct drill *drill)
 #define DIAGNOSIS_BIT(kind) (1u << EVIDENCE_##kind)
 
 static const struct diagnosis_method_step {
-    struct words title;
+    struct words title, short_title;
     enum kind_id programs[2]; /* Without any, every program counts. */
     unsigned evidence_kinds;
 } diagnosis_method[] = {
-    {{{"The status code", "상태 코드"}}, {KIND_NONE}, DIAGNOSIS_BIT(RESPONSE)},
-    {{{"nginx's log", "nginx 로그"}}, {KIND_BALANCER}, DIAGNOSIS_BIT(LOG)},
+    {{{"The status code", "상태 코드"}},
+     {{"status", "상태 코드"}},
+     {KIND_NONE},
+     DIAGNOSIS_BIT(RESPONSE)},
+    {{{"nginx's log", "nginx 로그"}},
+     {{"nginx log", "nginx 로그"}},
+     {KIND_BALANCER},
+     DIAGNOSIS_BIT(LOG)},
     {{{"The app's process", "앱 프로세스"}},
+     {{"process", "프로세스"}},
      {KIND_SERVER},
      DIAGNOSIS_BIT(PROCESS) | DIAGNOSIS_BIT(THREADS)},
-    {{{"The app's log", "앱 로그"}}, {KIND_SERVER}, DIAGNOSIS_BIT(LOG)},
+    {{{"The app's log", "앱 로그"}}, {{"app log", "앱 로그"}}, {KIND_SERVER}, DIAGNOSIS_BIT(LOG)},
     {{{"Redis and MySQL", "Redis와 MySQL"}},
+     {{"databases", "DB"}},
      {KIND_STORE, KIND_MYSQL},
      DIAGNOSIS_BIT(LOG) | DIAGNOSIS_BIT(PROCESS) | DIAGNOSIS_BIT(PORT) | DIAGNOSIS_BIT(QUERY)},
     {{{"Memory and disks", "메모리와 디스크"}},
+     {{"hosts", "호스트"}},
      {KIND_NONE},
      DIAGNOSIS_BIT(MEMORY) | DIAGNOSIS_BIT(DISK) | DIAGNOSIS_BIT(USAGE) | DIAGNOSIS_BIT(KERNEL)}};
 
@@ -40,7 +49,8 @@ uint32_t diagnosis_count_method_steps(const struct drill *drill)
 struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t index)
 {
     const struct diagnosis_method_step *row = &diagnosis_method[index];
-    struct drill_step step = {.title = row->title.in[diagnosis_get_language(drill)]};
+    struct drill_step step = {.title = row->title.in[diagnosis_get_language(drill)],
+                              .short_title = row->short_title.in[diagnosis_get_language(drill)]};
     const struct evidence *evidence = &drill->console->evidence;
     for (size_t i = 0; i < EVIDENCE_PROGRAMS_MAX && evidence->programs[i].id; i++) {
         const struct evidence_program *program = &evidence->programs[i];

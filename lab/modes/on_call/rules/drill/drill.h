@@ -91,6 +91,7 @@ void drill_journal_replay(struct drill *drill, const char *journal);
 struct drill_step {
     const char *title;
     bool is_done, is_current;
+    const char *short_title; /* NULL in a guided drill. */
 };
 /* A drill's last step is the final fault. An incident's steps are the method of diagnosis. */
 uint32_t drill_step_count(const struct drill *drill);

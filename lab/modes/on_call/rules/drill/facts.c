@@ -7,7 +7,9 @@
 #include "lab/session/language/language.h"
 #include "sim/engine/minmax.h"
 #include "sim/engine/need.h"
+#include "sim/engine/restart.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/redis/config_file.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
 #include "sim/server/app/app.h"
@@ -139,6 +141,39 @@ static bool drill_fact_starts(struct world *world, uint32_t id, const char *argu
     return true;
 }
 
+static bool drill_has_unapplied_setting(const struct world *world, uint32_t id)
+{
+    const struct component *component = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    if (!component->up)
+        return false;
+
+    const uint64_t *running = arena_at(&world->region, component->running);
+    const uint64_t *file = arena_at(&world->region, component->file);
+    for (unsigned i = 0; i < restart_first_row(kind); i++) {
+        char now[COMMAND_BYTES], next[COMMAND_BYTES];
+        if (running[i] == file[i])
+            continue;
+
+        /* Two copies of a text have different references. */
+        parameter_add(&TEXT_CLEARED(now), world, &kind->parameters[i], running[i]);
+        parameter_add(&TEXT_CLEARED(next), world, &kind->parameters[i], file[i]);
+        if (strcmp(now, next) != 0)
+            return true;
+    }
+    return false;
+}
+
+static bool drill_fact_needs_restart(struct world *world, uint32_t id, const char *argument,
+                                     struct value *value)
+{
+    (void)argument;
+    value->number = drill_has_unapplied_setting(world, id);
+    if (component_at(world, id)->kind == KIND_STORE && store_is_up(world, id))
+        value->number |= !config_file_matches_startup(world, id);
+    return true;
+}
+
 const struct drill_fact drill_basic_facts[] = {
     {"host", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_host},
     {"address", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_address},
@@ -149,6 +184,8 @@ const struct drill_fact drill_basic_facts[] = {
     {"number", DRILL_FACT_ANY, UNIT_COUNT, .read = drill_fact_number, drill_check_setting},
     {"invalid_config", DRILL_FACT_WORLD, UNIT_TEXT, .read = drill_fact_invalid_config},
     {"stopped", DRILL_FACT_WORLD, UNIT_TEXT, .read = drill_fact_stopped},
+    {"needs_restart", KIND_STORE, UNIT_COUNT, .read = drill_fact_needs_restart},
+    {"needs_restart", KIND_MYSQL, UNIT_COUNT, .read = drill_fact_needs_restart},
     {"has_aof", KIND_STORE, UNIT_COUNT, .read = drill_fact_has_aof},
     {"aof_ready", KIND_STORE, UNIT_COUNT, .read = drill_fact_aof_ready},
     {0}};

@@ -2,11 +2,14 @@
  */
 #include "lab/modes/on_call/rules/drill/facts.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/engine/minmax.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/config_file.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/session_keys.h"
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/file_tree.h"
 
@@ -107,7 +110,14 @@ static bool alters_preloaded_key(const struct world *world, const struct journal
 {
     const bool alters_key = entry->op == OP_SET || entry->op == OP_EDIT || entry->op == OP_INCR ||
                             entry->op == OP_DEL || entry->op == OP_EXPIRE;
-    return alters_key && !entry_is_intended(entry) && entry->key < journal_range_keys(world);
+    if (!alters_key || entry_is_intended(entry) || entry->key >= journal_range_keys(world))
+        return false;
+
+    /* A session expires anyway, so only an earlier expiry logs its user out. */
+    if (entry->op == OP_EXPIRE && session_keys_contain(world, entry->key))
+        return entry_expire_ms(entry) <
+               session_keys_expire_ms(journal_get_sessions(world), entry->key);
+    return true;
 }
 
 /* The ledger does not follow preloaded keys, so it misses the learner's changes to them. */
@@ -120,6 +130,59 @@ static bool read_has_altered_keys(struct world *world, uint32_t id, const char *
     for (uint64_t position = journal_end(world); position > 0 && !value->number; position--)
         value->number = alters_preloaded_key(world, journal_entry(world, position));
     return true;
+}
+
+static const char *describe_key_change(const struct world *world, const struct journal_entry *entry)
+{
+    if (entry_is_intended(entry))
+        return NULL;
+    if (entry->op == OP_FLUSH || (entry->op == OP_DEL && follows_app_write(world, entry)))
+        return "deleted";
+    if (!alters_preloaded_key(world, entry))
+        return NULL;
+
+    if (entry->op == OP_DEL)
+        return "deleted";
+    if (entry->op == OP_EXPIRE)
+        return "expiring";
+    return "overwritten";
+}
+
+static bool read_key_change(struct world *world, uint32_t id, const char *argument,
+                            struct value *value)
+{
+    const char *change = NULL;
+    (void)id;
+    (void)argument;
+    for (uint64_t position = journal_end(world); position > 0 && !change; position--)
+        change = describe_key_change(world, journal_entry(world, position));
+
+    if (change)
+        text_add(&TEXT(value->words), change);
+    return change != NULL;
+}
+
+static bool read_has_file(struct world *world, uint32_t id, const char *path, struct value *value)
+{
+    value->number = file_find_path(world, id, path) != 0;
+    return true;
+}
+
+/* The argument is the number of writes a second, which a rule's second number waits for. */
+static bool read_save_interval(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    const uint64_t rate = max_u64(strtoull(argument, NULL, 10), 1);
+    uint64_t shortest_s = UINT32_MAX;
+    char seconds[NAME_BYTES], changes[NAME_BYTES];
+    const char *rules = parameter_text(world, id, STORE_SAVE);
+    while (text_list_next(&rules, seconds, sizeof seconds) &&
+           text_list_next(&rules, changes, sizeof changes))
+        shortest_s = min_u64(
+            shortest_s, max_u64(strtoull(seconds, NULL, 10), strtoull(changes, NULL, 10) / rate));
+
+    value->number = (int64_t)(shortest_s * SECOND_NS);
+    return shortest_s != UINT32_MAX;
 }
 
 static bool read_has_directory(struct world *world, uint32_t id, const char *path,
@@ -188,6 +251,11 @@ static bool is_live_dump(const struct world *world, uint32_t file)
     return false;
 }
 
+static bool is_backup(struct world *world, uint32_t file)
+{
+    return file_snapshot_summary(world, file).keys > 0 && !is_live_dump(world, file);
+}
+
 /* A backup counts on any host, because moving it away is as good as keeping it. */
 static bool read_backups(struct world *world, uint32_t id, const char *argument,
                          struct value *value)
@@ -196,13 +264,33 @@ static bool read_backups(struct world *world, uint32_t id, const char *argument,
     value->number = 0;
     for (id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
         for (uint32_t file = 0; (file = file_next(world, id, file)) != 0;)
-            value->number +=
-                file_snapshot_summary(world, file).keys > 0 && !is_live_dump(world, file);
+            value->number += is_backup(world, file);
     return true;
+}
+
+/* A file that is older than the world has a negative time. */
+static bool read_backup_age(struct world *world, uint32_t id, const char *argument,
+                            struct value *value)
+{
+    (void)argument;
+    value->number = INT64_MAX;
+    for (id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
+        for (uint32_t file = 0; (file = file_next(world, id, file)) != 0;) {
+            const int64_t age_ns = (int64_t)(world->now_ns - file_at(world, file)->modified_ns);
+            if (is_backup(world, file) && age_ns < value->number)
+                value->number = age_ns;
+        }
+    }
+    return value->number != INT64_MAX;
 }
 
 const struct drill_fact drill_backup_facts[] = {
     {"backups", KIND_WORLD, UNIT_COUNT, .read = read_backups},
+    {"backup_age", KIND_WORLD, UNIT_DURATION, .read = read_backup_age},
+    {"save_interval", KIND_STORE, UNIT_DURATION, .read = read_save_interval},
+    {"has_file", KIND_MACHINE, UNIT_COUNT, .read = read_has_file},
+    {"key_change", KIND_WORLD, UNIT_TEXT, .read = read_key_change,
+     .values = "deleted|overwritten|expiring"},
     {"snapshot_keys", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_keys},
     {"snapshot_path", KIND_MACHINE, UNIT_TEXT, .read = read_snapshot_path},
     {"snapshot_lag", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_lag},

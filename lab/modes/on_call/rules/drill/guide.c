@@ -33,9 +33,15 @@ static void drill_tick_steps(struct drill *drill)
 /* A loss cannot be repaired, so a mistake with `once` holds until `undo` takes it back. */
 static void drill_latch_mistakes(struct drill *drill)
 {
-    for (uint32_t i = 0; i < drill->rule_count; i++)
-        if (drill->rules[i].kind == DRILL_MISTAKE && drill->rules[i].has_option)
-            drill->progress.done[i] = drill_holds(drill, &drill->rules[i]);
+    for (uint32_t i = 0; i < drill->rule_count; i++) {
+        const struct drill_rule *rule = &drill->rules[i];
+        if (rule->kind != DRILL_MISTAKE || !rule->has_option || drill->progress.done[i])
+            continue;
+
+        drill->progress.done[i] = drill_holds(drill, rule);
+        if (drill->progress.done[i])
+            drill_choose_reason(drill, rule);
+    }
 }
 
 static const struct drill_rule *drill_current_step(const struct drill *drill)
@@ -58,12 +64,12 @@ struct drill_step drill_get_written_step(const struct drill *drill, uint32_t ind
 {
     const struct drill_rule *current = drill_current_step(drill);
     bool has_passed = drill_verdict(drill) == DRILL_PASSED;
-    struct drill_step step = {"test", has_passed, !current && !has_passed};
+    struct drill_step step = {"test", has_passed, !current && !has_passed, NULL};
     for (uint32_t i = 0, number = 0; i < drill->rule_count; i++) {
         const struct drill_rule *rule = &drill->rules[i];
         if (rule->kind == DRILL_STEP && number++ == index)
             step = (struct drill_step){rule->name, drill->progress.done[i],
-                                       rule == current && !has_passed};
+                                       rule == current && !has_passed, NULL};
     }
     const char *title = drill_find_item(&drill->incident->text[drill->console->options.language],
                                         DRILL_SECTION_STEPS, step.title);
@@ -109,6 +115,8 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
     const struct drill_rule *rule = drill_first_holding(drill, DRILL_MISTAKE);
     if (rule) {
         drill->seen[rule - drill->rules] = true;
+        if (!rule->has_option)
+            drill_choose_reason(drill, rule);
         return drill_advice_of(rule);
     }
     rule = drill_current_step(drill);
@@ -205,9 +213,11 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
 {
     *caption = (struct drill_caption){0};
     drill_get_behavior(drill)->choose_caption(drill, caption);
+    if (drill->event && drill->narration)
+        caption->name = drill->narration;
 
     struct text text = TEXT(caption->headline);
-    drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
+    drill_append_caption(drill, &text, caption->name);
     if (!text.used)
         text_add(&text, drill_get_default_caption(drill, caption->name));
     if (!text.used && drill->has_failed_here && !drill_current_step(drill))

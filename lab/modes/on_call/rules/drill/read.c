@@ -11,6 +11,7 @@ struct drill_parser {
     struct error error;
     enum drill_rule_kind parent; /* The last rule that does not belong to another one. */
     uint32_t step_count;
+    bool is_in_include;
 };
 
 static const struct drill_syntax {
@@ -30,6 +31,8 @@ static const struct drill_syntax {
     [DRILL_GOAL] = {"goal", "goal NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_REMARK] = {"remark", "remark NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_MISTAKE] = {"mistake", "mistake NAME [once] CONDITION", "once", 3, 2, DRILL_END},
+    [DRILL_REASON] = {"reason", "reason NAME [CONDITION]", NULL, 2, 2, DRILL_MISTAKE},
+    [DRILL_BLAME] = {"blame", "blame CONDITION", NULL, 2, 1, DRILL_MISTAKE},
     [DRILL_VARIANT] = {"variant", "variant NAME passes|fails [MISTAKE...]", "passes", 3, 0,
                        DRILL_END},
     [DRILL_EXPECT] = {"expect", "expect CONDITION", NULL, 2, 1, DRILL_VARIANT},
@@ -51,6 +54,7 @@ static bool drill_add_rule(struct drill_parser *parser, struct drill_rule rule)
     if (drill->rule_count == DRILL_RULES_MAX)
         return error_set(&parser->error, ERROR_LESSON_MOST, 0, "world.lab",
                          GROUPED(DRILL_RULES_MAX));
+    rule.is_included = parser->is_in_include;
     rule.words = xmalloc((size_t)command_packed_bytes(command->count, command->used));
     command_pack(rule.words, command);
     rule.name = drill_word(&rule, rule.kind != DRILL_TEST);
@@ -96,6 +100,14 @@ static bool drill_check_limit(struct drill_parser *parser)
                       &parser->error);
 }
 
+/* What belongs below a mistake may also follow a goal or a remark. */
+static bool drill_fits_parent(const struct drill_parser *parser, enum drill_rule_kind parent)
+{
+    if (parent == DRILL_MISTAKE)
+        return parser->parent >= DRILL_GOAL && parser->parent <= DRILL_MISTAKE;
+    return parent == DRILL_END || parent == parser->parent;
+}
+
 static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind kind)
 {
     const struct drill_syntax *syntax = &drill_syntaxes[kind];
@@ -112,7 +124,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
                         ((kind == DRILL_STEP || kind == DRILL_MISTAKE) && rule.has_option),
                     is_open_ended ? COMMAND_WORDS : syntax->min_words, syntax->usage, error))
         return false;
-    if (syntax->parent && syntax->parent != parser->parent)
+    if (!drill_fits_parent(parser, syntax->parent))
         return error_set(error, ERROR_DRILL_PLACE, 0, syntax->keyword,
                          drill_syntaxes[syntax->parent].keyword);
     if (drill_is_name_taken(parser->drill, kind, name))
@@ -163,7 +175,7 @@ static bool drill_read_action(struct drill_parser *parser)
     if (parser->drill->rule_count && parser->parent != DRILL_EVENT && parser->parent != DRILL_TEST)
         return error_set(error, ERROR_NOT_A_CHOICE, 0, command_word(command, 0),
                          "define|busy|traffic|allow|step|case|symptom|event|test|goal|remark|"
-                         "mistake|variant|expect|sign|$");
+                         "mistake|reason|blame|include|variant|expect|sign|$");
     if (strcmp(command_word(command, 0), "if") == 0) {
         rule.condition = rule.condition_end = 1;
         while (rule.condition_end < command->count &&
@@ -182,11 +194,35 @@ static bool drill_read_action(struct drill_parser *parser)
         ok = need_count(command, at + 2, at + 2, "login HOST", error);
     else if (strcmp(verb, "remember") == 0)
         ok = need_count(command, at + 3, at + 3, "remember NAME VALUE", error);
+    else if (strcmp(verb, "say") == 0)
+        ok = need_count(command, at + 2, at + 2, "say NAME", error);
     else if (strcmp(verb, "measure") == 0)
         ok = need_count(command, at + 1, at + 1, "measure", error);
     else /* Like a scheduled command, an action must not rewind or fork the run. */
         ok = command_check(command, at, !word_listed(verb, "after every"), error);
     return ok && drill_add_rule(parser, rule);
+}
+
+static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t number);
+
+/* The included lines take the number of this one, so that an error has a place in world.lab. */
+static bool drill_read_include(struct drill_parser *parser, uint32_t number)
+{
+    if (!need_count(&parser->command, 2, 2, "include FOLDER/NAME", &parser->error))
+        return false;
+    if (parser->is_in_include)
+        return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "include", "login");
+
+    char *rules =
+        drill_shared_read(parser->drill, command_word(&parser->command, 1), &parser->error);
+    bool ok = rules != NULL;
+    parser->is_in_include = true;
+    for (char *rest = rules; ok && rest;)
+        ok = drill_read_line(parser, language_next_line(&rest, &(uint32_t){0}), number);
+    parser->is_in_include = false;
+
+    free(rules);
+    return ok;
 }
 
 static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t number)
@@ -211,11 +247,16 @@ static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t nu
     }
     if (!language_split(&parser->command, line, number, &parser->error))
         return false;
+    for (unsigned i = 0; parser->is_in_include && i < parser->command.count; i++)
+        parser->command.words[i].column = 1;
+
     const char *keyword = command_word(&parser->command, 0);
-    if (!previous && word_listed(keyword, "define step test variant"))
+    if (!previous && word_listed(keyword, "define include step test variant"))
         return error_set(&parser->error, ERROR_DRILL_PLACE, 0, keyword, "login");
     if (!parser->command.count || (!previous && strcmp(keyword, "login") != 0))
         return true;
+    if (strcmp(keyword, "include") == 0)
+        return drill_read_include(parser, number);
     for (enum drill_rule_kind kind = DRILL_DEFINE; kind < DRILL_SHELL; kind++)
         if (strcmp(keyword, drill_syntaxes[kind].keyword) == 0)
             return drill_read_keyword(parser, kind);

@@ -194,6 +194,9 @@ void drill_write_result(struct json *json, const struct drill *drill)
     json_string(json, "digest", digest);
     if (drill->progress.failure)
         json_string(json, "failure", drill->progress.failure);
+    const struct drill_rule *reason = drill_find_reason(drill, drill->progress.failure);
+    if (reason)
+        json_string(json, "reason", reason->name);
     if (drill_verdict(drill) != DRILL_PASSED ||
         drill_get_behavior(drill)->ending != DRILL_ENDING_RUNBOOK)
         return;

@@ -15,13 +15,14 @@
 #define DRILL_WAIT_MAX_NS (600 * SECOND_NS)
 #define DRILL_RULES_MAX   1024
 #define DRILL_STEPS_MAX   6
-#define DRILL_SAVED_MAX   8
+#define DRILL_SAVED_MAX   12
 #define DRILL_CLIENTS_MAX 8
 #define DRILL_UNDO_MAX    200
 /* A broken system never settles, so an incident's clock stops sooner. */
 #define DRILL_INCIDENT_SETTLE_NS (30 * SECOND_NS)
 #define DRILL_CORRECTIONS_MAX    200
 #define DRILL_LABEL_FORMAT       "%s.label" /* The caption item for a symptom in the users' box. */
+#define DRILL_REASON_FORMAT      "%s.%s"    /* The caption item for a rule and its reason. */
 
 enum drill_rule_kind {
     DRILL_END,
@@ -37,6 +38,8 @@ enum drill_rule_kind {
     DRILL_GOAL,
     DRILL_REMARK,
     DRILL_MISTAKE,
+    DRILL_REASON,
+    DRILL_BLAME,
     DRILL_VARIANT,
     DRILL_EXPECT,
     DRILL_SIGN,
@@ -51,6 +54,7 @@ struct drill_rule {
     const char *name;
     bool has_option;                   /* `once`, `anytime` or `passes`. */
     bool pauses;                       /* An event with `pause`. */
+    bool is_included;                  /* It has the line number of its `include`. */
     unsigned condition, condition_end; /* A range of words, which is true if it is empty. */
     unsigned action;                   /* The first word of an action. */
     uint64_t duration_ns;              /* Of `run` and `wait`. */
@@ -78,8 +82,8 @@ struct drill_probe {
 
 /* What `undo` restores, apart from the world and the shell. */
 struct drill_progress {
-    bool done[DRILL_RULES_MAX]; /* By rule: ticked steps, finished events, remarks and lasting
-                                   mistakes. */
+    bool done[DRILL_RULES_MAX]; /* By rule: ticked steps, finished events, remarks, lasting
+                                   mistakes, and the reason that each has been given. */
     uint32_t frozen;            /* The steps before this rule no longer change. */
     struct {
         const char *name;
@@ -107,11 +111,12 @@ struct drill_checkpoint {
     uint64_t time_ns;
     struct drill_progress progress;
     struct shell shell;
-    const char *line;        /* The line that was typed next, which the transcript owns. */
-    bool needs_undo;         /* The mistake had already been made. */
-    bool is_test, is_change; /* What the line was. */
-    bool precedes_test;      /* The test began in a settled state. */
-    bool was_offered;        /* The line was the one that Enter offered. */
+    const char *line;             /* The line that was typed next, which the transcript owns. */
+    bool needs_undo;              /* The mistake had already been made. */
+    bool is_test, is_change;      /* What the line was. */
+    bool precedes_test;           /* The test began in a settled state. */
+    bool was_offered;             /* The line was the one that Enter offered. */
+    bool blames[DRILL_RULES_MAX]; /* By rule: the `blame` conditions that already held. */
 };
 
 /* What the learner should do next. */
@@ -184,6 +189,7 @@ struct drill {
     struct drill_line line;
     char *followed_log;                      /* Its last reading. */
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
+    const char *narration; /* The caption of the running event's last `say`, or NULL. */
     bool is_action_started;
     bool allows_pauses;
     const struct drill_rule *paused; /* The event that is due but waits for the learner. */
@@ -230,6 +236,23 @@ void drill_split_first_sentence(char *text, struct text *rest);
 bool drill_runbook_block_add(struct advice *to, const struct lesson_text *text,
                              const struct block *block, enum language language,
                              struct error *error);
+
+/* --- shared.c --------------------------------------------------------------------------------- */
+
+/* Returns the rules of `include FOLDER/NAME`, which the caller frees, or NULL with an error. It
+ * also adds the folder's texts, unless the drill has its own under the same names. */
+char *drill_shared_read(struct drill *drill, const char *name, struct error *error);
+
+/* --- reasons.c -------------------------------------------------------------------------------- */
+
+/* Records the first `reason` that holds now below a goal, a remark or a mistake. */
+void drill_choose_reason(struct drill *drill, const struct drill_rule *rule);
+/* Returns the recorded reason of the rule with this name, or NULL. The name may be NULL. */
+const struct drill_rule *drill_find_reason(const struct drill *drill, const char *name);
+/* Appends the caption with this name, or that of its recorded reason. */
+void drill_append_caption(const struct drill *drill, struct text *to, const char *name);
+/* Returns the `blame` of the rule with this name or of its recorded reason, or NULL. */
+const struct drill_rule *drill_find_blame(const struct drill *drill, const char *name);
 
 /* --- conditions.c ----------------------------------------------------------------------------- */
 

@@ -22,6 +22,10 @@ void drill_save_checkpoint(struct drill *drill, const struct shell *shell)
                                             .needs_undo = drill_advises(drill, "undo") &&
                                                           !drill->has_failed_here,
                                             .was_offered = drill->line.was_offered};
+    for (uint32_t i = 0; i < drill->rule_count; i++)
+        if (drill->rules[i].kind == DRILL_BLAME)
+            checkpoint->blames[i] = drill_holds(drill, &drill->rules[i]);
+
     drill->has_failed_here = false;
     drill->checkpoints[drill->checkpoint_count++] = checkpoint;
     drill->line.has_checkpoint = true;
@@ -40,6 +44,18 @@ static bool drill_has_only_read(const struct drill *drill, uint32_t index)
            !checkpoint->is_test;
 }
 
+/* A test or a restart may only reveal the harm of an earlier change, which `blame` describes. */
+static uint32_t drill_find_harmful_change(const struct drill *drill, uint32_t index)
+{
+    struct drill_caption caption = {0};
+    drill_get_behavior(drill)->choose_caption(drill, &caption);
+
+    const struct drill_rule *blame = drill_find_blame(drill, caption.name);
+    while (blame && index && drill->checkpoints[index]->blames[blame - drill->rules])
+        index--;
+    return index;
+}
+
 static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)
 {
     /* The lines that only followed a mistake are taken back with it. */
@@ -48,6 +64,7 @@ static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)
         index--;
     while (index && drill_has_only_read(drill, index))
         index--;
+    index = drill_find_harmful_change(drill, index);
     /* From just below a limit, the remaining steps would only exceed it again. */
     while (index && drill_advises(drill, "undo") &&
            drill_was_near_excess(drill, &drill->checkpoints[index]->progress))

@@ -53,7 +53,7 @@ void drill_append_remarks(const struct drill *drill, struct text *to)
             continue;
         if (to->used)
             text_add_char(to, '\n');
-        drill_item_add(drill, to, DRILL_SECTION_CAPTIONS, drill->rules[i].name);
+        drill_append_caption(drill, to, drill->rules[i].name);
     }
 }
 
@@ -65,6 +65,12 @@ void drill_decide_verdict(struct drill *drill)
 
     progress->failure = drill_find_failure(drill);
     progress->verdict = progress->failure ? DRILL_FAILED : DRILL_PASSED;
+    for (uint32_t i = 0; i < drill->rule_count; i++) {
+        const struct drill_rule *rule = &drill->rules[i];
+        if (rule->kind == DRILL_GOAL || rule->kind == DRILL_REMARK)
+            drill_choose_reason(drill, rule);
+    }
+
     for (uint32_t i = 0; i < drill->rule_count; i++) {
         const struct drill_rule *rule = &drill->rules[i];
         if (!progress->failure && rule->kind == DRILL_REMARK && drill_holds(drill, rule))

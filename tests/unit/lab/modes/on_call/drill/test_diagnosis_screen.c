@@ -26,6 +26,14 @@ static void follow_hints(struct lab *lab)
     for (int taps = 0; lab->model.screen == &drill_screen; taps++) {
         assert_true(taps < MAX_INCIDENT_TAPS);
         assert_int_not_equal(drill_verdict(view->drill), DRILL_FAILED);
+
+        /* The main button and the one beside it never both offer the test. */
+        model_set_language(&lab->model, LANGUAGE_EN);
+        page_resize(lab, 120, 40);
+        if (!file_editor_is_open(&lab->model))
+            assert_int_not_equal(shows(lab, "Enter  Test my repair"),
+                                 shows(lab, "test  Test my repair"));
+
         check_incident_sizes(lab);
         tap(lab, spot_key("Enter"));
     }
@@ -61,7 +69,7 @@ static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
     close_lab(lab);
 }
 
-static void the_method_is_shown_only_on_a_wide_screen(void **state)
+static void a_narrow_screen_has_the_method_in_one_line(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
@@ -72,6 +80,11 @@ static void the_method_is_shown_only_on_a_wide_screen(void **state)
     page_resize(lab, 80, 24);
     assert_false(shows(lab, "The status code"));
     assert_shows(lab, "db-1 MySQL");
+
+    const char *line = "curl -I localhost/login\n";
+    send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .text = line, .length = strlen(line)});
+    drill_advance_until_ready(drill_view_of(&lab->model)->drill);
+    assert_shows(lab, "● status  ○ nginx log  ○ process  ○ app log  ○ databases  ○ hosts");
     close_lab(lab);
 }
 
@@ -102,7 +115,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(hints_alone_finish_each_incident_and_lead_to_the_next),
-        cmocka_unit_test(the_method_is_shown_only_on_a_wide_screen),
+        cmocka_unit_test(a_narrow_screen_has_the_method_in_one_line),
         cmocka_unit_test(a_table_is_narrowed_instead_of_wrapped),
         cmocka_unit_test(a_phone_has_room_for_the_main_label),
     };
