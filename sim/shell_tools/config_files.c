@@ -269,8 +269,7 @@ static const char *edit_skip_lines(const char *at, uint64_t count)
 
 bool config_files_may_grow(const struct world *world, uint32_t machine, const char *path)
 {
-    return (file_tree_contains("/root", path) || file_tree_contains("/tmp", path)) &&
-           config_files_find(world, machine, path) == 0 &&
+    return !file_tree_contains("/etc", path) && config_files_find(world, machine, path) == 0 &&
            app_find_reader(world, machine, path) == 0;
 }
 

@@ -97,12 +97,12 @@ static void redirection_save(struct job *job)
     if (redirection.appends && entry.source != TREE_NONE)
         bytes += file_tree_measure(tree, &entry).bytes;
 
+    shell->saves_output = config_files_may_grow(job->world, job->machine, path);
     if (redirection.is_too_long || bytes > OUTPUT_FILE_BYTES_MAX)
         job_reject(job, "A file can hold at most {0} bytes here. Shorten the output with {1}",
                    "여기서는 파일에 최대 {0}바이트까지 저장할 수 있습니다. 출력을 줄이세요: {1}",
                    GROUPED(OUTPUT_FILE_BYTES_MAX), "| tail, | grep");
-    else if ((old_text.cut || bytes > TEXT_FILE_BYTES_MAX) &&
-             config_files_may_grow(job->world, job->machine, path))
+    else if ((old_text.cut || bytes > TEXT_FILE_BYTES_MAX) && shell->saves_output)
         edit_save_long(job, redirection.appends);
     else
         edit_save(job, path, old, &text);
@@ -184,6 +184,6 @@ void shell_cancel_epilogue(struct shell *shell)
 {
     shell->redirection = (struct shell_redirection){0};
     shell->timer = (struct shell_timer){0};
-    shell->outcome.failed = false;
+    shell->saves_output = shell->outcome.failed = false;
     shell->outcome.exit_status = 0;
 }

@@ -160,7 +160,8 @@ struct shell {
     bool prints_log;          /* The end of the output matters most. */
     bool follows;             /* The command is `tail -f` or `journalctl -f`. */
     bool discards_output;     /* The output is redirected. */
-    char input[1002];         /* The text that echo pipes to the program. */
+    bool saves_output; /* The lab command only saves output, in a file that no program reads. */
+    char input[1002];  /* The text that echo pipes to the program. */
     struct shell_step step;
     struct shell_redirection redirection;
     struct shell_timer timer;

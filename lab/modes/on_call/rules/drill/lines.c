@@ -203,7 +203,8 @@ static void drill_observe_command(struct drill *drill)
 {
     struct world *world = drill_world(drill);
     struct command command;
-    if (!language_split(&command, drill_shell(drill)->line, 0, &(struct error){0}))
+    if (drill_shell(drill)->saves_output ||
+        !language_split(&command, drill_shell(drill)->line, 0, &(struct error){0}))
         return;
 
     const bool is_change = drill_is_change(world, &command);

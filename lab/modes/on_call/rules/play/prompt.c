@@ -270,7 +270,8 @@ static void submit_lab_command(struct oncall *oncall, const char *line)
     else if (kind == COMMAND_KIND_UNAVAILABLE)
         transcript_add_not_allowed(oncall, command_word(&command, 0));
     else if (kind == COMMAND_KIND_CHANGE ||
-             (kind == COMMAND_KIND_TELL && rules_tell_changes(oncall_world(oncall), &command)))
+             (kind == COMMAND_KIND_TELL && !session_shell(oncall->session)->saves_output &&
+              rules_tell_changes(oncall_world(oncall), &command)))
         change_submit(oncall, &command);
     else
         diagnostic_begin(oncall, &command, kind);
@@ -335,9 +336,9 @@ static void prompt_run_command(void *owner, const char *line)
 
     if (!oncall->is_next_step)
         trim_chain_from_transcript(oncall, shell->rest);
-    else if (shell->action == SHELL_EXECUTE) /* Each change needs its own entry in the timeline. */
-        transcript_add(oncall, ONCALL_TYPED, shell->line);
-    else if (!shell->output[0])
+    else if (shell->action == SHELL_EXECUTE && !shell->saves_output)
+        transcript_add(oncall, ONCALL_TYPED, shell->line); /* Each change needs its own entry. */
+    else if (shell->action != SHELL_EXECUTE && !shell->output[0])
         return;
     if (shell->action == SHELL_PRINT) {
         const bool gives_up = shell->unreached && oncall->options.clock_waits;

@@ -97,6 +97,18 @@ static void a_stored_journal_keeps_the_exit_of_its_version(void **state)
     drill_close(restored);
 }
 
+static void saving_output_is_no_change_in_an_incident(void **state)
+{
+    struct drill *drill = open_drill("site-down");
+    (void)state;
+    type_line(drill, "ssh app-1");
+    type_line(drill, "free > memory.txt");
+    assert_int_equal(drill_undo_count(drill), 0);
+    type_line(drill, "hostname > /etc/default/chat");
+    assert_int_equal(drill_undo_count(drill), 1);
+    drill_close(drill);
+}
+
 static void enter_leaves_several_logins_one_by_one(void **state)
 {
     struct drill *drill = open_drill("reuse");
@@ -527,6 +539,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(enter_adapts_the_command_to_the_host_and_the_prompt),
         cmocka_unit_test(a_stored_journal_keeps_the_exit_of_its_version),
+        cmocka_unit_test(saving_output_is_no_change_in_an_incident),
         cmocka_unit_test(enter_leaves_several_logins_one_by_one),
         cmocka_unit_test(the_clock_stops_when_nothing_is_in_progress),
         cmocka_unit_test(undo_returns_to_before_the_mistake),
