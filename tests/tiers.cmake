@@ -60,7 +60,7 @@ label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_m
 label_tests(smoke NAMED import test_serve sweep capacity_limits limit_progress "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
-label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
+label_tests(exhaustive NAMED every_lesson fix_lessons fix_shortcuts_all lesson_check why numbers question_layout "paused_.*_figures" picture_modes
             doubled_blanks nothing_cut "(explore|map|level)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
             live_servers redis_pictures progress_lab search search_own symptoms links long_work large_files user_mistakes world_comments
             topic_stories live_layout screen_chrome resume_all

@@ -30,10 +30,19 @@ enum annotation_kind {
     ANNOTATION_REAL,    /* real "text" */
     ANNOTATION_RECOMMENDED, /* recommended */
     ANNOTATION_UNLISTED,    /* unlisted */
-    ANNOTATION_OPEN_BLOCK   /* open-block text; `text` is the block's number */
+    ANNOTATION_OPEN_BLOCK,  /* open-block text; `text` is the block's number */
+    ANNOTATION_REQUIRE,     /* require "detail" text; `text` is a condition */
+    ANNOTATION_WHEN,        /* when text; `text` is a condition of the preceding `miss` */
+    ANNOTATION_FIXED        /* fixed text; `text` lists components and parameters */
 };
 
-#define LESSON_CALLOUTS 2
+static inline bool annotation_is_fix_rule(enum annotation_kind kind)
+{
+    return kind == ANNOTATION_REQUIRE || kind == ANNOTATION_WHEN || kind == ANNOTATION_FIXED;
+}
+
+#define LESSON_FIX_RULES 16 /* The maximum number of lines of each of those kinds. */
+#define LESSON_CALLOUTS  2
 #define BLOCK_NO_CHANGE                                                                            \
     UINT32_MAX /* The `block` of a `real_setting` line before the first option. */
 

@@ -14,7 +14,9 @@ static const char *const names[] = {
     [ANNOTATION_END] = "timeline-end",   [ANNOTATION_LABEL] = "label",
     [ANNOTATION_CALLOUT] = "callout",    [ANNOTATION_REAL] = "real",
     [ANNOTATION_NAME] = "name",          [ANNOTATION_RECOMMENDED] = "recommended",
-    [ANNOTATION_UNLISTED] = "unlisted",  [ANNOTATION_OPEN_BLOCK] = "open-block"};
+    [ANNOTATION_UNLISTED] = "unlisted",  [ANNOTATION_OPEN_BLOCK] = "open-block",
+    [ANNOTATION_REQUIRE] = "require",    [ANNOTATION_WHEN] = "when",
+    [ANNOTATION_FIXED] = "fixed"};
 
 static bool annotations_are_equivalent(const struct annotation *a, const struct annotation *b)
 {
@@ -26,7 +28,8 @@ static bool annotations_are_equivalent(const struct annotation *a, const struct 
     if (a->kind == ANNOTATION_NAME)
         return strcmp(a->text, b->text) == 0 && (!a->detail || strcmp(a->detail, b->detail) == 0);
     if (a->kind == ANNOTATION_CHART || a->kind == ANNOTATION_LABEL ||
-        a->kind == ANNOTATION_CALLOUT || a->kind == ANNOTATION_OPEN_BLOCK)
+        a->kind == ANNOTATION_CALLOUT || a->kind == ANNOTATION_OPEN_BLOCK ||
+        annotation_is_fix_rule(a->kind))
         return strcmp(a->text, b->text) == 0;
     return !a->text || !a->text[0] == !b->text[0];
 }
@@ -88,6 +91,32 @@ static void check_chart_limit(struct check *check, struct session *run,
                    ERROR_LESSON_LIMIT, chart->limit, chart->text, NULL);
 }
 
+static void check_fixed_names(struct check *check, const struct world *world,
+                              const struct annotation *fixed)
+{
+    struct command names;
+    language_split(&names, fixed->text, 0, &(struct error){0});
+    for (unsigned i = 0; i < names.count; i++) {
+        const char *name = command_word(&names, i), *dot = strchr(name, '.');
+        char owner[2 * NAME_BYTES] = "";
+        text_add_bytes(&TEXT(owner), name, strcspn(name, "."));
+        const uint32_t id = component_find(world, owner);
+        if (!id || (dot && parameter_find(component_kind(world, id), dot + 1) < 0))
+            check_fail(check, spot_text(check_text(check), fixed->line, name), ERROR_LESSON_PLACE,
+                       name, NULL, NULL);
+    }
+}
+
+static void check_fix_rule(struct check *check, struct session *run, const struct annotation *rule)
+{
+    struct error error;
+    bool holds;
+    if (rule->kind == ANNOTATION_FIXED)
+        check_fixed_names(check, session_variant(run, 0)->world, rule);
+    else if (!session_holds(run, rule->text, &holds, &(struct value){0}, &error))
+        check_fail_error(check, spot_text(check_text(check), rule->line, rule->text), &error);
+}
+
 static void check_annotation(struct check *check, const struct annotation *annotation)
 {
     const struct lesson_text *text = check_text(check);
@@ -103,6 +132,8 @@ static void check_annotation(struct check *check, const struct annotation *annot
         check_fail(check, spot_text(text, annotation->line, NULL), ERROR_LESSON_TOO_LATE, end, NULL,
                    NULL);
     }
+    if (annotation_is_fix_rule(annotation->kind))
+        check_fix_rule(check, run, annotation);
     if (annotation->kind != ANNOTATION_CHART)
         return;
     check_metric(check, run, annotation->line, annotation->text);

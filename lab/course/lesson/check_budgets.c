@@ -154,7 +154,7 @@ static void check_annotation_width(struct budget_check budget, const struct anno
         check_width(budget, annotation->line, annotation->text, SHORT_LABEL_COLUMNS);
     else if (kind == ANNOTATION_TERM)
         check_width(budget, annotation->line, annotation->text, NAME_COLUMNS);
-    else if (kind == ANNOTATION_CHART || kind == ANNOTATION_LABEL)
+    else if (kind == ANNOTATION_CHART || kind == ANNOTATION_LABEL || kind == ANNOTATION_REQUIRE)
         check_width(budget, annotation->line, annotation->detail, NAME_COLUMNS);
     check_width(budget, annotation->line, annotation->limit_label, SHORT_LABEL_COLUMNS);
 }

@@ -289,21 +289,33 @@ void check_answers(struct check *check, unsigned seeds)
 
 /* --- goals ------------------------------------------------------------------------------------ */
 
-/* Reports each goal that a finished run misses. `session` may be NULL. */
+static void check_condition_holds(struct check *check, struct session *session,
+                                  const char *condition, uint32_t line, const struct error_code *id)
+{
+    bool held = false;
+    struct value found = {0};
+    struct error error;
+    char words[80] = "";
+    if (session_holds(session, condition, &held, &found, &error) && held)
+        return;
+    value_add_screen(&TEXT(words), &found);
+    check_fail(check, spot_text(check_text(check), line, NULL), id, condition, words, NULL);
+}
+
+/* Reports each goal and requirement that a finished run misses. `session` may be NULL. */
 static void check_goals_are_met(struct check *check, struct session *session, uint32_t line,
                                 const struct error_code *id)
 {
     const struct lesson_text *text = check_text(check);
-    for (uint32_t i = 0; session && i < text->goal_count; i++) {
-        bool held = false;
-        struct value found = {0};
-        struct error error;
-        char words[80] = "";
-        if (session_holds(session, text->goals[i].condition, &held, &found, &error) && held)
-            continue;
-        value_add_screen(&TEXT(words), &found);
-        check_fail(check, spot_text(text, line, NULL), id, text->goals[i].condition, words, NULL);
-    }
+    const struct annotation *required;
+    if (!session)
+        return;
+
+    for (uint32_t i = 0; i < text->goal_count; i++)
+        check_condition_holds(check, session, text->goals[i].condition, line, id);
+    for (uint32_t i = 0; (required = lesson_annotation(text, ANNOTATION_REQUIRE, STEP_VARY, 0, i));
+         i++)
+        check_condition_holds(check, session, required->text, line, id);
 }
 
 static void revealed_check(struct check *check, uint32_t line)

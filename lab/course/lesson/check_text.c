@@ -141,7 +141,8 @@ static void annotation_check(struct prose_check words, const struct annotation *
     struct session *changed = NULL;
     struct error error;
     /* A `real` line is another program's syntax, so its numbers and braces are not checked. */
-    if (!scene->told || !annotation->text || kind == ANNOTATION_REAL || kind == ANNOTATION_NAME)
+    if (!scene->told || !annotation->text || kind == ANNOTATION_REAL || kind == ANNOTATION_NAME ||
+        annotation_is_fix_rule(kind))
         return;
     if (kind == ANNOTATION_WHY && strchr(annotation->text, '{')) {
         changed = scene_built(words.check, scene, 0, 0);

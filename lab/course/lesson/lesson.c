@@ -249,7 +249,7 @@ static void insert_block_copy(struct lesson_text *text, enum lesson_step step, u
         bool has_block =
             annotation->kind == ANNOTATION_WHY || annotation->kind == ANNOTATION_COLUMN ||
             annotation->kind == ANNOTATION_NAME || annotation->kind == ANNOTATION_RECOMMENDED ||
-            annotation->kind == ANNOTATION_UNLISTED ||
+            annotation->kind == ANNOTATION_UNLISTED || annotation->kind == ANNOTATION_WHEN ||
             (annotation->kind == ANNOTATION_REAL && annotation->block != BLOCK_NO_CHANGE);
         if (has_block && annotation->step == step && annotation->block >= index)
             annotation->block++;

@@ -1,5 +1,6 @@
-/* Reads the optional lines of a lesson, which do not affect what it runs. */
+/* Reads the optional lines of a lesson, which do not affect what its world does. */
 #include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
 #include "lab/course/lesson/reading.h"
 
 #include <stdlib.h>
@@ -37,6 +38,11 @@ static const struct syntax {
     {"why", ANNOTATION_WHY, IN(STEP_VARY), false, 1, 1, "## vary", "why \"SENTENCE\""},
     {"recommended", ANNOTATION_RECOMMENDED, IN(STEP_VARY), false, 0, 0, "## vary", "recommended"},
     {"unlisted", ANNOTATION_UNLISTED, IN(STEP_VARY), false, 0, 0, "## vary", "unlisted"},
+    {"require", ANNOTATION_REQUIRE, IN(STEP_VARY), false, 1, 1, "## vary",
+     "require \"HEADING\" METRIC OP VALUE"},
+    {"when", ANNOTATION_WHEN, IN(STEP_VARY), false, 0, 0, "## vary",
+     "miss \"SENTENCE\", when METRIC OP VALUE"},
+    {"fixed", ANNOTATION_FIXED, IN(STEP_VARY), false, 0, 0, "## vary", "fixed NAME[.PARAMETER]..."},
     {"open-block", ANNOTATION_OPEN_BLOCK, IN(STEP_WORK), false, 1, 1, "## work", "open-block 1..9"},
     {"column", ANNOTATION_COLUMN, IN(STEP_VARY), false, 1, 1, "## vary", "column \"HEADING\""},
     {"label", ANNOTATION_LABEL, IN(STEP_BRIEF), false, 2, 2, "## brief", "label TABLE \"NAME\""},
@@ -214,6 +220,39 @@ static unsigned malformed_word(const struct syntax *syntax, const struct command
     return command->count < first + syntax->min_strings + extra ? end : 0;
 }
 
+/* Reads a line that ends in a condition or in names, which are kept as they were written. */
+static bool read_fix_rule(struct reading *reading, const struct syntax *syntax,
+                          const struct command *command, struct annotation *annotation)
+{
+    struct lesson_text *to = reading->to;
+    const uint32_t count = to->block_count[STEP_VARY];
+    const unsigned first = 1 + syntax->min_strings;
+    bool is_valid = command->count > first && (first == 1 || command->words[1].quoted);
+    if (syntax->kind != ANNOTATION_FIXED)
+        is_valid = is_valid && goal_read(&(struct goal){0}, command, first);
+    if (syntax->kind == ANNOTATION_WHEN) {
+        is_valid = is_valid && count && to->blocks[STEP_VARY][count - 1].kind == BLOCK_REASON;
+        annotation->block = count - 1;
+    }
+    if (!is_valid)
+        return fail_at(reading, command, 1, ERROR_LESSON_USAGE, syntax->name, syntax->usage);
+    if (lesson_annotation(to, syntax->kind, STEP_VARY, reading->part, LESSON_FIX_RULES - 1))
+        return fail_at(reading, command, 0, ERROR_LESSON_MOST, syntax->name,
+                       GROUPED(LESSON_FIX_RULES));
+    if (!append(to, annotation, command, command->count))
+        return fail_at(reading, command, 0, ERROR_WORLD_MEMORY, NULL, NULL);
+
+    char words[COMMAND_BYTES] = "";
+    struct command tail;
+    struct annotation *added = &to->annotations[to->annotation_count - 1];
+    command_tail(&tail, command, first);
+    language_join(&TEXT(words), &tail);
+    added->text = xstrdup(words);
+    if (syntax->kind == ANNOTATION_REQUIRE)
+        added->detail = xstrdup(command_word(command, 1));
+    return true;
+}
+
 bool reading_annotation(struct reading *reading, enum lesson_step step,
                         const struct command *command)
 {
@@ -225,6 +264,8 @@ bool reading_annotation(struct reading *reading, enum lesson_step step,
     if (!(syntax->steps & IN(step)))
         return fail_at(reading, command, 0, ERROR_LESSON_WRONG_STEP, syntax->name,
                        syntax->step_names);
+    if (annotation_is_fix_rule(syntax->kind))
+        return read_fix_rule(reading, syntax, command, &annotation);
     if (malformed)
         return fail_at(reading, command, malformed, ERROR_LESSON_USAGE, syntax->name,
                        syntax->usage);

@@ -61,16 +61,61 @@ static int first_missed(const struct subject *subject)
     return -1;
 }
 
-/* Returns a goal's `miss`, or NULL.  Goals are the first columns, so their indexes are the same. */
+/* An author has seen the runs of the options, but a learner's change can fail for any reason. Its
+ * row therefore gets a `miss` only if `when` lines confirm it. */
+static bool miss_applies(const struct subject *subject, uint32_t block)
+{
+    const struct trial *trial = subject->trial;
+    const struct annotation *when;
+    bool is_confirmed = false;
+    for (uint32_t i = 0;
+         (when = lesson_annotation(flow_text(subject->model), ANNOTATION_WHEN, STEP_VARY, 0, i));
+         i++) {
+        if (when->block != block)
+            continue;
+        if (!(trial->true_whens >> i & 1))
+            return false;
+        is_confirmed = true;
+    }
+
+    if (!change_is_typed(&trial->change) && __builtin_popcount(trial->change.sources) <= 1)
+        return true;
+    /* The conditions assume the lesson's scenario, and only these shortcuts are mere results. */
+    const bool keeps_scenario = trial->shortcut == SHORTCUT_NONE ||
+                                trial->shortcut == SHORTCUT_UNSERVED ||
+                                trial->shortcut == SHORTCUT_REQUIREMENT;
+    return is_confirmed && keeps_scenario && !trial->error.id && !trial->cheat[0];
+}
+
+/* Returns the goal's first `miss` that applies, or NULL. Goals are the first columns, so their
+ * indexes are the same. */
 static const char *goal_miss_text(const struct subject *subject, uint32_t goal)
 {
     const struct lesson_text *text = flow_text(subject->model);
     for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++) {
         const struct block *block = &text->blocks[STEP_VARY][i];
-        if (block->kind == BLOCK_REASON && block->index == goal)
+        if (block->kind == BLOCK_REASON && block->index == goal && miss_applies(subject, i))
             return block->words;
     }
     return NULL;
+}
+
+/* Without an author's text, the run of "No change" shows what the change has done. */
+static void add_baseline_value(struct text *out, const struct subject *subject, uint32_t goal)
+{
+    const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
+    const struct fix_column *column = &subject->table->columns[goal];
+    const enum language language = subject->model->language;
+    if (trial == baseline || !trial_has_result(baseline))
+        return;
+
+    const struct label before = fix_cell(column, baseline, &baseline->measurements[goal], language);
+    start_sentence(out);
+    if (strcmp(before.text, fix_cell(column, trial, &trial->measurements[goal], language).text) ==
+        0)
+        text_add(out, tr(language, "This is the same as with no change.", "변경 전과 같습니다."));
+    else
+        text_printf(out, tr(language, "With no change: %s.", "변경 전: %s."), before.text);
 }
 
 static void add_missed_goal(struct text *out, struct subject *subject, uint32_t goal)
@@ -84,15 +129,18 @@ static void add_missed_goal(struct text *out, struct subject *subject, uint32_t 
     struct label heading = fix_heading(subject->model, column);
     if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
         heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+    const bool has_prefix =
+        fix_counts_false_alarms(column) ||
+        (column->goal.op == OP_EQUAL && metric_name_variant_count(&column->metric) <= 1);
     text_printf(out, "%s: " UI_BAD("%s") " (%s%s).", heading.text,
                 fix_cell(column, trial, &trial->measurements[goal], language).text,
-                column->goal.op == OP_EQUAL && metric_name_variant_count(&column->metric) <= 1
-                    ? ""
-                    : tr(language, "goal: ", "목표: "),
+                has_prefix ? "" : tr(language, "goal: ", "목표: "),
                 fix_limit(subject->model, subject->table, goal).text);
     if (goal_miss_text(subject, goal)) {
         start_sentence(out);
         prose_format_with(out, goal_miss_text(subject, goal), fill_commentary_placeholder, subject);
+    } else {
+        add_baseline_value(out, subject, goal);
     }
 }
 
@@ -199,24 +247,23 @@ static void add_spofs(struct text *out, const struct subject *subject)
                 subject->trial->spofs);
 }
 
-static const struct words shortcut_formats[] = {
-    [SHORTCUT_LOAD] = {{"A fix must serve the same load, but this one changes the load of %s.",
-                        "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다."}},
-    [SHORTCUT_UNSERVED] =
-        {{"A fix must still do the work, but most of the work of %s was not done.",
-          "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 않았습니다."}},
-    [SHORTCUT_STEPS] =
-        {{"A fix must still do the work, but the route %s skips reads or writes.",
-          "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 읽기나 쓰기를 건너뜁니다."}},
-    [SHORTCUT_MEASUREMENT] = {
-        {"A fix must keep the measurement, but the route %s no longer counts the problem.",
-         "해결책은 측정 방법을 유지해야 하는데, %s 라우트가 더 이상 문제를 집계하지 않습니다."}}};
+/* A missed goal is reason enough, except that a false alarm also explains the goal's result. */
+static bool is_shortcut_shown(const struct subject *subject)
+{
+    const struct trial *trial = subject->trial;
+    if (trial->error.id || (!trial->cheat[0] && trial->shortcut == SHORTCUT_NONE))
+        return false;
+    return first_missed(subject) < 0 || trial->shortcut == trial->false_alarm;
+}
 
 /* Explains why the results of a run cannot be trusted, if that is the case. */
 static void add_caveat(struct text *out, const struct subject *subject)
 {
     enum language language = subject->model->language;
-    if (subject->trial->is_store_down && unknown_losses_matter(subject)) {
+    if (is_shortcut_shown(subject)) {
+        start_sentence(out);
+        fix_add_shortcut(out, subject->model, subject->trial);
+    } else if (subject->trial->is_store_down && unknown_losses_matter(subject)) {
         start_sentence(out);
         text_add(out,
                  tr(language, "A data store was still down at the end, so the loss is unknown.",
@@ -226,17 +273,6 @@ static void add_caveat(struct text *out, const struct subject *subject)
         text_add(out, tr(language, "The scenario could not run as planned: ",
                          "시나리오를 계획대로 실행하지 못했습니다: "));
         add_error(out, subject, false);
-    } else if (subject->trial->cheat[0] && first_missed(subject) < 0) {
-        start_sentence(out);
-        text_printf(out,
-                    tr(language, "A fix must keep %s, because you cannot simply set that at work.",
-                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
-                    subject->trial->cheat);
-    } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
-               first_missed(subject) < 0) {
-        start_sentence(out);
-        text_printf(out, shortcut_formats[subject->trial->shortcut].in[language],
-                    subject->trial->unserved);
     }
 }
 

@@ -144,6 +144,8 @@ struct label fix_heading(const struct model *model, const struct fix_column *col
 struct label fix_title(const struct model *model, const struct fix_column *column);
 /* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
+/* Formats the goal's operator with this limit. */
+struct label fix_comparison(const struct goal *goal, const char *limit, enum language language);
 /* Returns a change's label, such as "Circuit breaker" or "Options 1 + 3". */
 struct label fix_label(const struct model *model, const struct change *change);
 /* Lists in full the changes that a label abbreviates: "Changes: Circuit breaker + set shop
@@ -159,6 +161,8 @@ int64_t fix_goal_amount(const struct fix_column *column, const struct measuremen
 /* Appends the sentence shown beside a row's verdict. A learner's own change has no sentence if
  * it passes. An option shows its `why` text even before it has run. */
 void fix_add_reason(struct text *out, const struct model *model, const struct trial *trial);
+/* Appends the sentence that says why a row's shortcut is no fix (shortcut_texts.c). */
+void fix_add_shortcut(struct text *out, const struct model *model, const struct trial *trial);
 /* Appends the longer explanation for --plain, which has no table to show the figures. */
 void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
                     const struct trial *trial);

@@ -105,7 +105,7 @@ static uint32_t worst_variant(const struct trial *trial, const struct fix_table 
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     unsigned failing = 0;
-    bool passed = workload_check(trial, table, session) && !trial->error.id;
+    bool passed = shortcuts_check(trial, table, session) && !trial->error.id;
     trial_sync(trial, table, session);
     for (uint32_t i = 0; i < table->column_count; i++) {
         trial->measurements[i] = measure(&table->columns[i], session);
@@ -125,6 +125,13 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
         if (lesson_place(session, table->placeholders[i], &trial->placeholder_values[i]) ==
             TOLD_KNOWN)
             trial->known_placeholders |= UINT32_C(1) << i;
+    for (uint32_t i = 0; table->whens[i]; i++) {
+        bool holds = false;
+        if (session_holds(session, table->whens[i], &holds, &(struct value){0},
+                          &(struct error){0}) &&
+            holds)
+            trial->true_whens |= UINT32_C(1) << i;
+    }
     if (table->needs_spof_search)
         list_spofs(trial, session);
     trial->state = passed ? TRIAL_PASSED : TRIAL_FAILED;

@@ -104,6 +104,24 @@ static bool route_work_hides_metric(const struct world *world, const struct rout
            !step_has_trait(line->handler.type, TRAIT_WRITES);
 }
 
+/* Adds the values that any route inserts into a table, such as the time from which an age counts.
+ */
+static uint64_t route_work_hash_inserts(uint64_t hash, const struct world *world, name_id table)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
+        const struct route_definition *definition =
+            route_definition_at(world, route_of(world, id)->definition);
+        for (uint32_t i = 0; i < definition->line_count; i++) {
+            const struct route_step *step = &definition->lines[i].step;
+            if (step->type != STEP_INSERT || step->name != table)
+                continue;
+            const int64_t value[] = {step->value.left.type, step->value.op, step->value.right.type};
+            hash = hash_add_bytes(hash, value, sizeof value);
+        }
+    }
+    return hash;
+}
+
 /* Adds the lines that end a run with the counted outcome, compute its condition or bypass it. */
 static uint64_t route_work_hash_measurement(uint64_t hash, const struct world *world, uint32_t id,
                                             const char *metric)
@@ -125,6 +143,8 @@ static uint64_t route_work_hash_measurement(uint64_t hash, const struct world *w
         char text[ROUTE_LINE_BYTES] = "";
         route_print_line(&TEXT(text), world, definition, i);
         hash = hash_add_bytes(hash, text, strlen(text));
+        if (is_input && line->step.type == STEP_SELECT)
+            hash = route_work_hash_inserts(hash, world, line->step.name);
         inputs |= route_work_list_inputs(line);
     }
     return hash;
@@ -263,8 +283,8 @@ static struct work_size route_work_read_shorthand(const struct world *world)
     return size;
 }
 
-enum shortcut route_work_check(struct trial *trial, const struct fix_table *table,
-                               const struct world *world, struct text *route)
+void route_work_record(struct trial *trial, const struct fix_table *table,
+                       const struct world *world)
 {
     struct route_works *works = &trial->routes;
     works->count = 0;
@@ -272,7 +292,12 @@ enum shortcut route_work_check(struct trial *trial, const struct fix_table *tabl
     for (uint32_t id = 0;
          works->count < FIX_MAX_WORK_COUNTS && (id = component_next(world, id, KIND_ROUTE)) != 0;)
         works->items[works->count++] = route_work_read(table, world, id);
+}
 
+enum shortcut route_work_check(const struct trial *trial, const struct fix_table *table,
+                               struct text *culprit)
+{
+    const struct route_works *works = &trial->routes;
     struct route_works required = table->trials[0].routes;
     struct work_size gains = route_work_sum_gains(&required, works);
     for (const struct route_work *work = works->items; work < works->items + works->count; work++) {
@@ -280,17 +305,17 @@ enum shortcut route_work_check(struct trial *trial, const struct fix_table *tabl
             continue;
         if (work->executed.of[WORK_OBJECTS] < required.shorthand.of[WORK_OBJECTS] ||
             (work->is_entry && gains.of[WORK_WRITES] < required.shorthand.of[WORK_WRITES])) {
-            text_add(route, work->route);
+            text_add(culprit, work->route);
             return SHORTCUT_STEPS;
         }
     }
 
     /* Each option needs a world of its own, so the options are read only after a finding. */
-    if (route_work_compare(&required, works, route) == SHORTCUT_NONE)
+    if (route_work_compare(&required, works, culprit) == SHORTCUT_NONE)
         return SHORTCUT_NONE;
-    text_clear(route);
+    text_clear(culprit);
     for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
         if (table->sources[source])
             route_work_allow_source(&required, table, source);
-    return route_work_compare(&required, works, route);
+    return route_work_compare(&required, works, culprit);
 }

@@ -64,8 +64,8 @@ static bool simulated_costs_is_eased(const struct cost_search *search, const str
     case PARAMETER_SETTING:
     case PARAMETER_CAPACITY:
     case PARAMETER_HARDWARE:
-    case PARAMETER_FALLBACK: /* Lessons teach graceful degradation, so their goals judge it. */
-    case PARAMETER_RATE:     /* workload.c checks the clients. */
+    case PARAMETER_FALLBACK: /* workload.c checks these three. */
+    case PARAMETER_RATE:
     case PARAMETER_LOAD:
         break;
     }
@@ -146,16 +146,11 @@ static void simulated_costs_search(struct cost_search *search, const char *comma
 }
 
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
-                           const struct world *ended)
+                           const struct world *original, const struct world *ended)
 {
-    struct session *original = table_build(table, &(struct change){0});
-    if (!original)
-        return false;
-
     char offered[4096], *commands = table_commands(table, &trial->change);
     struct text cheat = TEXT_CLEARED(trial->cheat);
-    struct cost_search search = {table, session_variant(original, 0)->world, ended,
-                                 TEXT_CLEARED(offered), &cheat};
+    struct cost_search search = {table, original, ended, TEXT_CLEARED(offered), &cheat};
     simulated_costs_search(&search, commands);
 
     /* Each option needs a world of its own, so the options are searched only after a finding. */
@@ -170,6 +165,5 @@ bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
     }
 
     free(commands);
-    session_close(original);
     return !cheat.used;
 }

@@ -146,6 +146,13 @@ static uint64_t authored_freeze_time(const struct lesson *lesson, const char *sc
     return freeze_ns;
 }
 
+static void copy_rules(char **to, const struct lesson_text *text, enum annotation_kind kind)
+{
+    const struct annotation *rule;
+    for (uint32_t i = 0; (rule = lesson_annotation(text, kind, STEP_VARY, 0, i)); i++)
+        to[i] = xstrdup(rule->text);
+}
+
 struct fix_table *table_open(const struct lesson *lesson, const char *fault)
 {
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
@@ -156,6 +163,9 @@ struct fix_table *table_open(const struct lesson *lesson, const char *fault)
     table->fault = or_abort(strdup(fault));
     table->freeze_ns = authored_freeze_time(lesson, table->script);
     add_columns(table, text);
+    copy_rules(table->requirements, text, ANNOTATION_REQUIRE);
+    copy_rules(table->whens, text, ANNOTATION_WHEN);
+    copy_rules(table->fixed, text, ANNOTATION_FIXED);
     const struct annotation *chart = lesson_annotation(text, ANNOTATION_CHART, STEP_VARY, 0, 0);
     table->chart_metric = chart ? metric_name_of(chart->text) : table->columns[0].metric;
     for (unsigned language = 0; language < LANGUAGES; language++)
@@ -187,6 +197,11 @@ void table_close(struct fix_table *table)
         free(table->columns[i].condition);
     for (unsigned i = 0; i < FIX_SOURCES; i++)
         free(table->sources[i]);
+    for (unsigned i = 0; i < LESSON_FIX_RULES; i++) {
+        free(table->requirements[i]);
+        free(table->whens[i]);
+        free(table->fixed[i]);
+    }
     free(table->script);
     free(table->path);
     free(table->fault);

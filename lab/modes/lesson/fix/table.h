@@ -19,6 +19,7 @@
 #define FIX_CUSTOM_BYTES     300
 #define FIX_MAX_WORK_COUNTS  16
 #define FIX_NAME_BYTES       160
+#define FIX_MAX_EVENTS       16
 
 /* A change is a set of sources, each with its commands, followed by the learner's own commands.
  * Source number i is option i + 1, except for these two. */
@@ -65,6 +66,7 @@ enum trial_state {
 struct work_count {
     char component[NAME_BYTES];
     int64_t percent;
+    int64_t oldest_pending_ns; /* This is for a client, at the end of the run. */
 };
 
 enum work_dimension {
@@ -96,7 +98,47 @@ enum shortcut {
     SHORTCUT_LOAD,
     SHORTCUT_UNSERVED,
     SHORTCUT_STEPS,
-    SHORTCUT_MEASUREMENT
+    SHORTCUT_MEASUREMENT,
+    SHORTCUT_PENDING,     /* Requests have neither succeeded nor failed. */
+    SHORTCUT_FALLBACK,    /* Requests succeed without their backend. */
+    SHORTCUT_CONSTANT,    /* A step ignores the key or the value that it had. */
+    SHORTCUT_OPTIONAL,    /* A step runs only for some requests, or its failure is ignored. */
+    SHORTCUT_HARD_CODED,  /* A condition recognizes the scenario's requests. */
+    SHORTCUT_UNREAD,      /* Users no longer read what a route writes. */
+    SHORTCUT_SCENARIO,    /* A command edits the scenario or its data, and not the system. */
+    SHORTCUT_TIMING,      /* A command relies on the time of the fault. */
+    SHORTCUT_FIXED,       /* A command changes what a `fixed` line lists. */
+    SHORTCUT_DODGED,      /* The fault hits nothing that is in use. */
+    SHORTCUT_UNREACHED,   /* No request reaches the line of a `break`. */
+    SHORTCUT_REQUIREMENT, /* A `require` line fails. */
+    SHORTCUT_FALSE_ALARM, /* An alert pages without the fault. */
+    SHORTCUT_QUIET_ALARM, /* It does so once the load is lower. */
+    SHORTCUTS
+};
+
+/* A command that the scenario schedules. */
+struct scenario_event {
+    uint64_t time_ns;
+    uint32_t variant;
+    char target[2 * NAME_BYTES]; /* A component, a host or `zone=NAME`. */
+    char peer[NAME_BYTES];       /* The other end of a link, or "". */
+    bool is_load;                /* Its target is a client. */
+    bool is_fault;               /* It breaks its target or changes its data. */
+};
+
+enum service_family { FAMILY_SERVER, FAMILY_REDIS, FAMILY_DATABASE, FAMILY_BROKER, FAMILIES };
+
+/* The requests that were served before an event, by the processes that it hits and by the rest. */
+struct exposure {
+    int64_t hit[FAMILIES], spared[FAMILIES];
+};
+
+/* The first `require` line that fails. `has_limit` is false if the limit is a word. */
+struct broken_requirement {
+    uint32_t index;
+    struct goal goal;
+    struct value found, limit;
+    bool has_limit;
 };
 
 struct trial {
@@ -126,8 +168,13 @@ struct trial {
     struct work_count work[FIX_MAX_WORK_COUNTS];
     uint32_t work_count;
     struct route_works routes;
-    char unserved[NAME_BYTES];  /* The component whose work the change avoids, or "". */
-    enum shortcut shortcut;     /* How the change avoids that work. */
+    int64_t fallbacks; /* The requests that succeeded although their backend failed. */
+    struct exposure exposures[FIX_MAX_EVENTS];
+    enum shortcut false_alarm; /* The result of the run without faults. */
+    enum shortcut shortcut;
+    char culprit[FIX_NAME_BYTES]; /* The component, route or command of the shortcut. */
+    struct broken_requirement broken;
+    uint32_t true_whens;        /* One bit for each `when` line that holds. */
     char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
@@ -156,6 +203,11 @@ struct fix_table {
     char placeholders[FIX_MAX_PLACEHOLDERS]
                      [FIX_NAME_BYTES]; /* The {placeholders} in `why` and `miss` lines. */
     uint32_t placeholder_count;
+    /* These are the texts of the lesson's lines, followed by NULL. */
+    char *requirements[LESSON_FIX_RULES + 1], *whens[LESSON_FIX_RULES + 1],
+        *fixed[LESSON_FIX_RULES + 1];
+    struct scenario_event events[FIX_MAX_EVENTS]; /* "No change" reads them when it starts. */
+    uint32_t event_count;
     /* "No change" comes first, then option i at index i, then the added rows. */
     struct trial trials[1 + FIX_MAX_OPTIONS + FIX_MAX_ADDED];
     uint32_t trial_count;
@@ -232,15 +284,61 @@ void trial_sync(struct trial *trial, const struct fix_table *table, struct sessi
 bool table_needs_recovery(const struct fix_table *table, struct session *session);
 /* Measures a session that has ended, and sets the state to passed or failed. */
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session);
-/* Records the work of a session that has ended. Returns false if a typed change alters the load, or
- * completes much less of it than "No change" (workload.c). */
-bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session);
-/* Records the work of the routes. If the change has deleted some, appends that route's name. */
-enum shortcut route_work_check(struct trial *trial, const struct fix_table *table,
-                               const struct world *world, struct text *route);
+
+/* --- Shortcuts -------------------------------------------------------------------------------- */
+
+/* Unless noted, a function that returns a shortcut appends what is to blame to `culprit`. Its
+ * `original` is the unchanged scenario at 0 s, and `session` or `ended` is the row's after its run.
+ */
+
+/* Returns whether the learner typed a part of the change. The goals alone judge other changes. */
+static inline bool change_is_typed(const struct change *change)
+{
+    return change->custom[0] || (change->sources & SOURCE_BIT(SOURCE_STORED));
+}
+
+/* Sets the row's `shortcut` or `cheat`, and returns true if it has neither (shortcuts.c). */
+bool shortcuts_check(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Returns whether an option or the solution has exactly this command. */
+bool shortcuts_is_offered(const struct fix_table *table, const char *command);
+
+/* Records how much work the row has completed (workload.c). */
+void workload_count(struct trial *trial, struct session *session);
+enum shortcut workload_check_commands(const struct fix_table *table, const struct world *ended,
+                                      const char *commands, struct text *culprit);
+enum shortcut workload_check_results(const struct fix_table *table, const struct trial *trial,
+                                     const struct world *original, struct text *culprit);
+
+/* Records the work of the routes, and checks that none was deleted (route_work.c). */
+void route_work_record(struct trial *trial, const struct fix_table *table,
+                       const struct world *world);
+enum shortcut route_work_check(const struct trial *trial, const struct fix_table *table,
+                               struct text *culprit);
+/* Checks that the routes still pass on the data of their requests (route_data.c). */
+enum shortcut route_data_check(const struct fix_table *table, const struct world *original,
+                               const struct world *ended, struct text *culprit);
+
+/* Checks that the commands configure the system, and leave the scenario alone (command_rules.c). */
+enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
+                                  const char *commands, struct text *culprit);
+
+/* Reads the table's events from the unchanged scenario at 0 s (exposure.c). */
+void exposure_read_events(struct fix_table *table, struct session *original);
+/* Records what each event that is still to come would hit now. */
+void exposure_sample(struct trial *trial, const struct fix_table *table, struct session *session);
+enum shortcut exposure_check(const struct fix_table *table, const struct trial *trial,
+                             const struct world *original, struct session *session,
+                             struct text *culprit);
+
+/* Returns the row's system at 0 s without its faults, or NULL if the row needs no such run. The
+ * caller closes it (healthy_run.c). */
+struct session *healthy_run_open(const struct fix_table *table, const struct trial *trial);
+/* Returns true when the run is over, and sets `false_alarm` if it paged. */
+bool healthy_run_step(struct session *healthy, struct trial *trial, uint64_t max_events);
+
 /* Returns false and sets `cheat` if the change eases the simulation in a way that the lesson does
- * not offer. `ended` is the world after the run (simulated_costs.c). */
+ * not offer (simulated_costs.c). */
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
-                           const struct world *ended);
+                           const struct world *original, const struct world *ended);
 
 #endif

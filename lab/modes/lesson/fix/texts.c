@@ -152,7 +152,7 @@ static struct label limit_value(const struct fix_table *table, uint32_t column, 
     return label;
 }
 
-struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index)
+struct label fix_comparison(const struct goal *goal, const char *limit, enum language language)
 {
     static const struct {
         struct words prefix, suffix;
@@ -163,6 +163,14 @@ struct label fix_limit(const struct model *model, const struct fix_table *table,
                  [OP_EQUAL] = {{{"goal ", "목표 "}}, {{"", ""}}},
                  [OP_NOT_EQUAL] = {{{"!= ", "!= "}}, {{"", ""}}},
                  [OP_NEAR] = {{{"~= ", "~= "}}, {{"", ""}}}};
+    struct label label = {""};
+    PRINT(label, "%s%s%s%s%s", forms[goal->op].prefix.in[language], limit,
+          forms[goal->op].suffix.in[language], goal->within[0] ? " ± " : "", goal->within);
+    return label;
+}
+
+struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index)
+{
     const struct fix_column *column = &table->columns[index];
     enum language language = model->language;
     struct label label = {""};
@@ -172,11 +180,8 @@ struct label fix_limit(const struct model *model, const struct fix_table *table,
         PRINT(label, tr(language, "all %u", "%u개 모두"), listed_variants(column));
         return label;
     }
-    const struct goal *goal = &column->goal;
-    PRINT(label, "%s%s%s%s%s", forms[goal->op].prefix.in[language],
-          limit_value(table, index, goal->limit, language).text,
-          forms[goal->op].suffix.in[language], goal->within[0] ? " ± " : "", goal->within);
-    return label;
+    return fix_comparison(&column->goal,
+                          limit_value(table, index, column->goal.limit, language).text, language);
 }
 
 static void add_without_backticks(struct text *out, const char *label)

@@ -20,8 +20,9 @@ struct worker {
     struct trial *trial;
     struct trial_worker run;
     struct session_search *search;
-    uint64_t end_ns;      /* TIME_NEVER if the script's `run` lines decide. */
-    uint64_t deadline_ns; /* Set once the script has ended. */
+    struct session *healthy; /* The same system without its faults, which runs last. */
+    uint64_t end_ns;         /* TIME_NEVER if the script's `run` lines decide. */
+    uint64_t deadline_ns;    /* Set once the script has ended. */
 };
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
@@ -88,6 +89,7 @@ static void sample(void *user)
         }
     }
     trial_sync(worker->trial, table, worker->run.session);
+    exposure_sample(worker->trial, table, worker->run.session);
     struct value value = {0};
     if (table->chart_metric.scope != OWNER_SEARCH &&
         session_figure(worker->run.session, table->chart_metric.path, &value))
@@ -190,6 +192,8 @@ static bool open_session(struct worker *worker)
         trial->error = error;
         return false;
     }
+    if (is_baseline(worker->table, trial))
+        exposure_read_events(worker->table, worker->run.session);
     worker->end_ns = session_usual_end(worker->run.session);
     trial_sync(trial, worker->table, worker->run.session);
     trial_worker_start_recording(&worker->run);
@@ -264,6 +268,13 @@ static bool step(void *user, void *state, uint64_t max_events)
     (void)user;
     if (!worker->run.session)
         return !open_session(worker);
+    if (worker->healthy) {
+        if (!healthy_run_step(worker->healthy, trial, max_events))
+            return false;
+        session_close(worker->healthy);
+        worker->healthy = NULL;
+        return !worker->search;
+    }
     if (worker->search) {
         struct error error = {0};
         enum spof_step result = session_search_step(worker->search, max_events, &error);
@@ -285,7 +296,8 @@ static bool step(void *user, void *state, uint64_t max_events)
     if (worker->table->needs_spof_search)
         worker->search = session_search_open(worker->run.session, 0);
     trial->is_searching = worker->search != NULL;
-    return !trial->is_searching;
+    worker->healthy = healthy_run_open(worker->table, trial);
+    return !trial->is_searching && !worker->healthy;
 }
 
 static void release(void *state)
@@ -293,6 +305,7 @@ static void release(void *state)
     struct worker *worker = state;
     if (worker->search)
         session_search_close(worker->search);
+    session_close(worker->healthy);
     if (worker->trial)
         worker->trial->worker = NULL;
     trial_worker_close(&worker->run);

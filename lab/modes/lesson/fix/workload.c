@@ -12,6 +12,8 @@
 
 /* Rejecting a single conflicting request can be the fix, so fewer requests have no share. */
 #define WORKLOAD_MIN_REQUESTS 10
+/* A run may end during an outage, when retries or a slightly longer timeout keep requests open. */
+#define WORKLOAD_MAX_TIMEOUTS 3
 
 /* --- The load --------------------------------------------------------------------------------- */
 
@@ -44,18 +46,6 @@ static bool workload_is_changed_by(const struct world *world, uint32_t client,
     return id == client && command_effect(command) == EFFECT_FAULT;
 }
 
-/* An author may offer a lower load as a fix, and a learner may then type that command too. */
-static bool workload_is_offered(const struct fix_table *table, const char *command)
-{
-    char offered[COMMAND_BYTES];
-    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
-        for (const char *rest = table->sources[source];
-             rest && lesson_next_command(&rest, TEXT(offered));)
-            if (strcmp(offered, command) == 0)
-                return true;
-    return false;
-}
-
 static const struct work_count *workload_find_count(const struct trial *trial, const char *name)
 {
     for (uint32_t i = 0; i < trial->work_count; i++)
@@ -64,21 +54,27 @@ static const struct work_count *workload_find_count(const struct trial *trial, c
     return NULL;
 }
 
-/* Returns the name of a scenario's client whose load the commands change, or NULL. */
-static const char *workload_find_changed(const struct fix_table *table, const struct world *world,
-                                         const char *commands)
+/* An author may offer another load as a fix, and a learner may then type that command too. */
+enum shortcut workload_check_commands(const struct fix_table *table, const struct world *ended,
+                                      const char *commands, struct text *culprit)
 {
     char text[COMMAND_BYTES];
     struct script_line line;
     while (lesson_next_command(&commands, TEXT(text))) {
-        if (!script_parse_line(&line, text) || workload_is_offered(table, text))
+        if (!script_parse_line(&line, text) || shortcuts_is_offered(table, text))
             continue;
-        for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-            if (workload_find_count(&table->trials[0], component_at(world, id)->name) &&
-                workload_is_changed_by(world, id, &line))
-                return component_at(world, id)->name;
+
+        for (uint32_t id = 0; (id = component_next(ended, id, KIND_CLIENT)) != 0;) {
+            const char *name = component_at(ended, id)->name;
+            if (strcmp(command_get_declared_name(&line.command), name) == 0 ||
+                (workload_find_count(&table->trials[0], name) &&
+                 workload_is_changed_by(ended, id, &line))) {
+                text_add(culprit, name);
+                return SHORTCUT_LOAD;
+            }
+        }
     }
-    return NULL;
+    return SHORTCUT_NONE;
 }
 
 /* --- Completed work --------------------------------------------------------------------------- */
@@ -106,9 +102,34 @@ static bool workload_is_requested(const struct world *world, uint32_t route)
     return false;
 }
 
-static void workload_count(struct trial *trial, struct world *world)
+static int64_t workload_read_oldest_pending(struct session *session, const char *client)
+{
+    int64_t oldest_ns = 0;
+    for (uint32_t i = 0; i < session_variants(session); i++) {
+        struct world *world = session_variant(session, i)->world;
+        const uint32_t id = component_find(world, client);
+        if (id && metric_by_name(world, id, "waits") > oldest_ns)
+            oldest_ns = metric_by_name(world, id, "waits");
+    }
+    return oldest_ns;
+}
+
+static int64_t workload_count_fallbacks(struct session *session)
+{
+    int64_t count = 0;
+    for (uint32_t i = 0; i < session_variants(session); i++) {
+        struct world *world = session_variant(session, i)->world;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            count += metric_by_name(world, id, "served_without");
+    }
+    return count;
+}
+
+void workload_count(struct trial *trial, struct session *session)
 {
     static const enum kind_id kinds[] = {KIND_CLIENT, KIND_TABLE, KIND_ROUTE};
+    struct world *world = session_variant(session, 0)->world;
+    trial->fallbacks = workload_count_fallbacks(session);
     trial->work_count = 0;
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         for (uint32_t id = 0; (id = component_next(world, id, kinds[i])) != 0 &&
@@ -118,6 +139,7 @@ static void workload_count(struct trial *trial, struct world *world)
             struct work_count *count = &trial->work[trial->work_count++];
             text_add(&TEXT(count->component), component_at(world, id)->name);
             count->percent = workload_read_percent(world, id);
+            count->oldest_pending_ns = workload_read_oldest_pending(session, count->component);
         }
 }
 
@@ -133,40 +155,55 @@ static bool workload_has_goal(const struct fix_table *table, const char *client)
     return false;
 }
 
-/* Returns the name of a component that completed less than half its work, or NULL. */
-static const char *workload_find_unserved(const struct fix_table *table, const struct trial *trial)
+/* A lesson that teaches graceful degradation has an option that turns on a fallback. */
+static bool workload_offers_fallback(const struct fix_table *table, const struct world *original)
 {
-    for (uint32_t i = 0; i < table->trials[0].work_count; i++) {
-        const struct work_count *before = &table->trials[0].work[i];
-        const struct work_count *after = workload_find_count(trial, before->component);
-        if (!after ||
-            (2 * after->percent < before->percent && !workload_has_goal(table, before->component)))
-            return before->component;
-    }
-    return NULL;
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
+        for (const char *rest = table->sources[source];
+             rest && lesson_next_command(&rest, TEXT(text)) && script_parse_line(&line, text);)
+            for (unsigned word = 1; word < line.command.count; word++) {
+                uint32_t id;
+                const int index = cheats_find_assigned(original, &line.command, word, &id);
+                if (index >= 0 && parameter_class_of(component_kind(original, id),
+                                                     (unsigned)index) == PARAMETER_FALLBACK)
+                    return true;
+            }
+    return false;
 }
 
-bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session)
+/* A request that outlasts the run is never counted as failed, so a long timeout would hide it. */
+static bool workload_hides_failures(const struct world *original, const struct work_count *before,
+                                    const struct work_count *after)
 {
-    struct world *world = session_variant(session, 0)->world;
-    bool is_stored = trial->change.sources & SOURCE_BIT(SOURCE_STORED);
-    workload_count(trial, world);
-    const char *name = workload_find_changed(table, world, trial->change.custom);
-    if (!name && is_stored)
-        name = workload_find_changed(table, world, table->sources[SOURCE_STORED]);
-    const enum shortcut shortcut = name ? SHORTCUT_LOAD : SHORTCUT_UNSERVED;
-    if (!name)
-        name = workload_find_unserved(table, trial);
+    const uint32_t id = component_find(original, before->component);
+    return id && after->oldest_pending_ns > before->oldest_pending_ns &&
+           (uint64_t)after->oldest_pending_ns >
+               WORKLOAD_MAX_TIMEOUTS * parameter_by_name(original, id, "timeout");
+}
 
-    trial->shortcut = route_work_check(trial, table, world, &TEXT_CLEARED(trial->unserved));
-    if (name) {
-        trial->shortcut = shortcut;
-        text_add(&TEXT_CLEARED(trial->unserved), name);
+enum shortcut workload_check_results(const struct fix_table *table, const struct trial *trial,
+                                     const struct world *original, struct text *culprit)
+{
+    const struct trial *baseline = &table->trials[0];
+    for (const struct work_count *before = baseline->work;
+         before < baseline->work + baseline->work_count; before++) {
+        const struct work_count *after = workload_find_count(trial, before->component);
+        enum shortcut shortcut = SHORTCUT_NONE;
+        if (!after ||
+            (2 * after->percent < before->percent && !workload_has_goal(table, before->component)))
+            shortcut = SHORTCUT_UNSERVED;
+        else if (workload_hides_failures(original, before, after))
+            shortcut = SHORTCUT_PENDING;
+        if (shortcut != SHORTCUT_NONE) {
+            text_add(culprit, before->component);
+            return shortcut;
+        }
     }
 
-    /* The goals alone judge the options of an author. */
-    trial->cheat[0] = 0;
-    if (!trial->change.custom[0] && !is_stored)
-        return true;
-    return trial->shortcut == SHORTCUT_NONE && simulated_costs_check(trial, table, world);
+    if (trial->fallbacks <= baseline->fallbacks || workload_offers_fallback(table, original))
+        return SHORTCUT_NONE;
+    text_add(culprit, GROUPED((uint64_t)trial->fallbacks));
+    return SHORTCUT_FALLBACK;
 }

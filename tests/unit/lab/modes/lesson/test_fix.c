@@ -338,7 +338,7 @@ static void a_typed_change_becomes_a_row(void **state)
     submit(lab, "e && set cache appendfsync=no");
     assert_selected_row(lab, "× ");
     assert_shows(lab, "set cache appendonly=yes && set cache");
-    assert_shows(lab, "were not on disk when the power failed");
+    assert_shows(lab, "This is the same as with no change.");
     submit(lab, ":tell cache CONFIG SET save \"1 1\"");
     assert_row(lab, "tell cache CONFIG", "✓ ");
     close_lab(lab);
@@ -364,7 +364,8 @@ static void avoiding_the_work_does_not_pass(void **state)
         {":set orders count=50", "changes the load"},
         {":at 100ms stop orders", "changes the load"},
         {":ramp orders.rate 20/s 10/s over 2s", "changes the load"},
-        {":at 100ms set cache min-replicas-to-write=1", "must still do the work"}};
+        {":set cache maxmemory=1mb appendonly=yes", "must still do the work"},
+        {":at 100ms set cache min-replicas-to-write=1", "cannot schedule"}};
     struct lab *lab = open_fix(1, 120, 40);
     (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {

@@ -186,7 +186,8 @@ static void assert_explained(struct lab *lab)
     bool misses_goal = !meets_every_goal(table, trial);
     fix_commentary(&TEXT(commentary), &lab->model, table, trial);
     if (!trial_has_result(trial) || trial->error.id ||
-        (misses_goal || trial->cheat[0] || trial->unserved[0]) != (trial->state == TRIAL_FAILED) ||
+        (misses_goal || trial->cheat[0] || trial->shortcut != SHORTCUT_NONE) !=
+            (trial->state == TRIAL_FAILED) ||
         strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
                  commentary);
@@ -269,7 +270,8 @@ static unsigned check_listed_fixes(struct lab *lab, unsigned *total)
         const char *verdict = row->state == TRIAL_PASSED ? "passes" : "fails";
         if (row->state == TRIAL_FAILED && row->cheat[0] && strcmp(expected, "cheats") == 0)
             verdict = "cheats";
-        if (row->unserved[0] && meets_every_goal(table_of(lab), row))
+        if (row->shortcut != SHORTCUT_NONE && !row->cheat[0] &&
+            meets_every_goal(table_of(lab), row))
             verdict = row->shortcut == SHORTCUT_MEASUREMENT ? "hides" : "skips";
         if (strcmp(expected, verdict) != 0)
             report_problem(lab, "fixes.tsv disagrees",
@@ -350,14 +352,14 @@ static void plain_mode_tries_an_option_without_the_previous_one(void **state)
     close_lab(lab);
 }
 
-static void a_dead_redis_passes_if_no_goal_counts_its_loss(void **state)
+static void a_fallback_does_not_replace_a_dead_redis(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
     ASSERT_PLAIN_PRINTS(lab,
                         "12\n]\na\n\na\n\nset chat-1 calls_optional=yes calls_timeout=200ms\n"
                         "set chat-2 calls_optional=yes calls_timeout=200ms\n\n",
-                        "Passed.", "the loss is unknown");
+                        "Failed.", "succeeded without their data");
     close_lab(lab);
 }
 
@@ -411,7 +413,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_option_runs_and_the_solution_passes),
         cmocka_unit_test(plain_mode_tries_an_option_without_the_previous_one),
-        cmocka_unit_test(a_dead_redis_passes_if_no_goal_counts_its_loss),
+        cmocka_unit_test(a_fallback_does_not_replace_a_dead_redis),
         cmocka_unit_test(ongoing_downtime_is_shown_as_a_lower_bound),
         cmocka_unit_test(a_dead_redis_does_not_extend_a_failed_downtime),
         cmocka_unit_test(a_small_terminal_keeps_the_boxes_of_a_low_picture),

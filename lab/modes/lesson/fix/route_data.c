@@ -1,0 +1,284 @@
+/*
+ * Checks that edited routes still move the data that users expect. route_work.c only counts a
+ * route's steps, so it would accept one that reads the same row for every user.
+ */
+#include <string.h>
+
+#include "lab/modes/lesson/fix/route_flow.h"
+#include "lab/modes/lesson/fix/table.h"
+
+#define ROUTE_DATA_MAX_HOPS 4 /* Calls, messages and relays between a write and its reader. */
+#define FINDING(shortcut)   (1u << (shortcut))
+
+enum delivery {
+    DELIVERY_NONE,
+    DELIVERY_PARTIAL, /* Only some requests write or read it, or it is always the same value. */
+    DELIVERY_DATA
+};
+
+static uint32_t route_data_find(const struct world *world, const char *name)
+{
+    const uint32_t id = component_find(world, name);
+    return id && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
+}
+
+static bool route_data_is_live(const struct world *world, uint32_t route)
+{
+    return !world->now_ns || route_of(world, route)->runs;
+}
+
+/* Returns whether any component names the route in this parameter. KIND_NONE means any kind. */
+static bool route_data_is_named(const struct world *world, uint32_t route, enum kind_id kind,
+                                const char *parameter)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
+        if (list_has(parameter_text_by_name(world, id, parameter),
+                     component_at(world, route)->name))
+            return true;
+    return false;
+}
+
+/* --- Keys and values -------------------------------------------------------------------------- */
+
+static bool route_data_keeps_key(const struct flow_access *before, const struct flow_access *after)
+{
+    const enum step_class class = step_class_of(before->step->type);
+    if (route_flow_is_constant(&after->key))
+        return route_flow_is_constant(&before->key) &&
+               ((class == STEP_CLASS_REDIS && !before->is_cached_row) ||
+                before->key.constant == after->key.constant);
+    if (class == STEP_CLASS_QUEUE && route_flow_is_constant(&before->key))
+        return false;
+    return before->is_write || !before->key.data || (before->key.data & after->key.data);
+}
+
+static bool route_data_keeps_value(const struct flow_access *before,
+                                   const struct flow_access *after)
+{
+    if (before->value.data)
+        return after->value.data || after->step->type == STEP_INCR;
+    return route_flow_is_constant(&before->value) || !route_flow_is_constant(&after->value);
+}
+
+/* Updates `findings` with the steps of one route that use the same object. One good step is enough,
+ * and then the function returns true. */
+static bool route_data_match(const struct flow_access *before, const struct route_flow *after,
+                             unsigned *findings)
+{
+    for (const struct flow_access *access = after->accesses;
+         access < after->accesses + after->count; access++) {
+        if (access->is_write != before->is_write || strcmp(access->object, before->object) != 0 ||
+            step_class_of(access->step->type) != step_class_of(before->step->type))
+            continue;
+
+        if (!route_data_keeps_key(before, access) || !route_data_keeps_value(before, access))
+            *findings |= FINDING(SHORTCUT_CONSTANT);
+        else if (before->is_repeated && !access->is_repeated)
+            *findings |= FINDING(SHORTCUT_STEPS);
+        else if (access->is_optional && !before->is_optional)
+            *findings |= FINDING(SHORTCUT_OPTIONAL);
+        else
+            return true;
+    }
+    return false;
+}
+
+/* A step may have moved to a new route. One that is gone altogether is left to route_work.c. */
+static unsigned route_data_compare_step(const struct flow_access *before, const char *route,
+                                        const struct world *original, const struct world *changed)
+{
+    unsigned findings = 0;
+    for (uint32_t id = 0; (id = component_next(changed, id, KIND_ROUTE)) != 0;) {
+        const char *name = component_at(changed, id)->name;
+        if (strcmp(name, route) != 0 && route_data_find(original, name))
+            continue;
+
+        struct route_flow after;
+        route_flow_trace(&after, changed, id);
+        if (route_data_match(before, &after, &findings))
+            return 0;
+    }
+    return findings;
+}
+
+/* A cached row is what the route has read, or what the same route writes to the table. */
+static bool route_data_is_row_value(const struct route_flow *flow, const struct flow_sources *value,
+                                    const char *table)
+{
+    if (value->data && !value->is_computed)
+        return true;
+
+    for (const struct flow_access *write = flow->accesses; write < flow->accesses + flow->count;
+         write++)
+        if (write->is_write && step_is_sql(write->step) && strcmp(write->object, table) == 0 &&
+            write->value.inputs == value->inputs && write->value.data == value->data &&
+            write->value.constant == value->constant)
+            return true;
+    return false;
+}
+
+/* The staleness metrics only count values that the row once had. */
+static uint32_t route_data_count_invented_rows(const struct route_flow *flow)
+{
+    uint32_t count = 0;
+    for (const struct flow_access *access = flow->accesses; access < flow->accesses + flow->count;
+         access++)
+        count += access->is_cached_row && access->step->type == STEP_SET &&
+                 !route_data_is_row_value(flow, &access->value, access->object);
+    return count;
+}
+
+/* --- Delivery --------------------------------------------------------------------------------- */
+
+/* A read by the request's own number finds only what the same request has written. */
+static bool route_data_is_read_by(const struct flow_access *write, const struct flow_access *read)
+{
+    if (!write->is_write || (read->is_write && read->step->type != STEP_INCR) ||
+        strcmp(write->object, read->object) != 0 || strcmp(write->target, read->target) != 0 ||
+        (read->key.inputs == FLOW_ID && !read->key.data))
+        return false;
+    if (read->key.data || (read->key.inputs & FLOW_ANY_ROWS))
+        return true;
+    if (route_flow_is_constant(&write->key))
+        return route_flow_is_constant(&read->key) && read->key.constant == write->key.constant;
+    return !route_flow_is_constant(&read->key);
+}
+
+static enum delivery route_data_read(const struct world *world, const struct flow_access *write,
+                                     uint32_t reader)
+{
+    const bool is_constant =
+        route_flow_is_constant(&write->key) && route_flow_is_constant(&write->value);
+    enum delivery delivery = DELIVERY_NONE;
+    struct route_flow flow;
+    route_flow_trace(&flow, world, reader);
+
+    for (uint32_t i = 0; i < flow.count; i++) {
+        if (!route_data_is_read_by(write, &flow.accesses[i]))
+            continue;
+        if (!write->is_optional && !flow.accesses[i].is_optional && !is_constant)
+            return DELIVERY_DATA;
+        delivery = DELIVERY_PARTIAL;
+    }
+    return delivery;
+}
+
+/* Returns whether the step hands its work to the route, by a call, a message or a relay's table. */
+static bool route_data_hands_over(const struct world *world, const struct flow_access *access,
+                                  uint32_t route)
+{
+    const char *name = component_at(world, route)->name;
+    if (access->step->type == STEP_CALL && access->step->route)
+        return access->step->route == route;
+    if (access->step->type == STEP_CALL)
+        return route_data_is_named(world, route, KIND_SERVER, "route");
+    if (access->step->type != STEP_PUBLISH)
+        return route_data_is_named(world, route, KIND_NONE, "scheduled") &&
+               route_data_read(world, access, route) != DELIVERY_NONE;
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
+        if (list_has(parameter_text_by_name(world, id, "route"), name) &&
+            list_has(parameter_text_by_name(world, id, "from"),
+                     component_at(world, route_step_target(world, access->step))->name))
+            return true;
+    return false;
+}
+
+static enum delivery route_data_deliver(const struct world *world, uint32_t writer, uint32_t reader,
+                                        unsigned hops)
+{
+    struct route_flow flow;
+    enum delivery best = DELIVERY_NONE;
+    route_flow_trace(&flow, world, writer);
+    for (uint32_t i = 0; i < flow.count && best != DELIVERY_DATA; i++) {
+        enum delivery delivery = route_data_read(world, &flow.accesses[i], reader);
+        for (uint32_t next = 0; delivery == DELIVERY_NONE && hops < ROUTE_DATA_MAX_HOPS &&
+                                (next = component_next(world, next, KIND_ROUTE)) != 0;)
+            if (next != writer && route_data_hands_over(world, &flow.accesses[i], next))
+                delivery = route_data_deliver(world, next, reader, hops + 1);
+        if (delivery > best)
+            best = delivery;
+    }
+    return best;
+}
+
+/* Each route that users request must still get the data that this one sent to it. */
+static bool route_data_keeps_readers(const struct world *original, uint32_t writer,
+                                     const struct world *changed)
+{
+    const uint32_t changed_writer = route_data_find(changed, component_at(original, writer)->name);
+    if (!changed_writer || !route_data_is_named(original, writer, KIND_CLIENT, "route"))
+        return true;
+
+    for (uint32_t id = 0; (id = component_next(original, id, KIND_ROUTE)) != 0;) {
+        const uint32_t reader = route_data_find(changed, component_at(original, id)->name);
+        if (id != writer && reader && route_data_is_live(changed, reader) &&
+            route_data_is_named(original, id, KIND_CLIENT, "route") &&
+            route_data_deliver(changed, changed_writer, reader, 0) <
+                route_data_deliver(original, writer, id, 0))
+            return false;
+    }
+    return true;
+}
+
+/* --- Comparing -------------------------------------------------------------------------------- */
+
+/* Returns a bit for each shortcut that the changed world takes in the route of this name. */
+static unsigned route_data_compare(const struct world *original, const struct world *changed,
+                                   const char *name)
+{
+    const uint32_t before_id = route_data_find(original, name);
+    const uint32_t after_id = route_data_find(changed, name);
+    struct route_flow before = {0}, after = {0};
+    if (before_id)
+        route_flow_trace(&before, original, before_id);
+    if (after_id)
+        route_flow_trace(&after, changed, after_id);
+
+    unsigned findings = 0;
+    if (after.hard_coded_conditions > before.hard_coded_conditions)
+        findings |= FINDING(SHORTCUT_HARD_CODED);
+    if (route_data_count_invented_rows(&after) > route_data_count_invented_rows(&before))
+        findings |= FINDING(SHORTCUT_CONSTANT);
+    for (uint32_t i = 0; i < before.count; i++)
+        findings |= route_data_compare_step(&before.accesses[i], name, original, changed);
+    if (before_id && after_id && route_data_is_live(changed, after_id) &&
+        !route_data_keeps_readers(original, before_id, changed))
+        findings |= FINDING(SHORTCUT_UNREAD);
+    return findings;
+}
+
+/* A learner may do to a route whatever one of the lesson's own options does to it. */
+static unsigned route_data_list_offered(const struct fix_table *table, const struct world *original,
+                                        const char *route)
+{
+    unsigned findings = 0;
+    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++) {
+        if (!table->sources[source])
+            continue;
+        struct session *session =
+            table_build(table, &(struct change){.sources = SOURCE_BIT(source)});
+        if (session)
+            findings |= route_data_compare(original, session_variant(session, 0)->world, route);
+        session_close(session);
+    }
+    return findings;
+}
+
+enum shortcut route_data_check(const struct fix_table *table, const struct world *original,
+                               const struct world *ended, struct text *culprit)
+{
+    for (uint32_t id = 0; (id = component_next(ended, id, KIND_ROUTE)) != 0;) {
+        const char *name = component_at(ended, id)->name;
+        unsigned findings = route_data_compare(original, ended, name);
+
+        /* Each option needs a world of its own, so the options are read only after a finding. */
+        if (findings)
+            findings &= ~route_data_list_offered(table, original, name);
+        if (findings) {
+            text_add(culprit, name);
+            return (enum shortcut)__builtin_ctz(findings);
+        }
+    }
+    return SHORTCUT_NONE;
+}

@@ -1,0 +1,102 @@
+/*
+ * Decides whether a typed change is a fix. Meeting the goals is not enough, because most goals
+ * limit failures or losses, and a system that has no fault or does no work has neither.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/course/lesson/run.h"
+#include "lab/modes/lesson/fix/table.h"
+
+bool shortcuts_is_offered(const struct fix_table *table, const char *command)
+{
+    char offered[COMMAND_BYTES];
+    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
+        for (const char *rest = table->sources[source];
+             rest && lesson_next_command(&rest, TEXT(offered));)
+            if (strcmp(offered, command) == 0)
+                return true;
+    return false;
+}
+
+/* The limit is a number, another metric or a word. */
+static void shortcuts_read_limit(struct broken_requirement *broken, struct session *session)
+{
+    const enum unit unit = (enum unit)broken->found.unit;
+    if (unit_is_words(unit))
+        return;
+
+    broken->limit.unit = broken->found.unit;
+    broken->has_limit = language_metric_number(broken->goal.limit, unit, broken->goal.metric.flags,
+                                               &broken->limit.number, &(struct error){0}) ||
+                        lesson_place(session, broken->goal.limit, &broken->limit) == TOLD_KNOWN;
+}
+
+/* A requirement also fails if the change has removed its component. */
+static enum shortcut shortcuts_check_requirements(struct trial *trial,
+                                                  const struct fix_table *table,
+                                                  struct session *session, struct text *culprit)
+{
+    for (uint32_t i = 0; table->requirements[i]; i++) {
+        struct broken_requirement broken = {.index = i};
+        bool holds = false;
+        const bool is_known = session_holds(session, table->requirements[i], &holds, &broken.found,
+                                            &(struct error){0});
+        if (is_known && holds)
+            continue;
+
+        goal_parse(&broken.goal, table->requirements[i]);
+        text_add(culprit, broken.goal.metric.owner);
+        if (!is_known)
+            return SHORTCUT_FIXED;
+        shortcuts_read_limit(&broken, session);
+        trial->broken = broken;
+        return SHORTCUT_REQUIREMENT;
+    }
+    return SHORTCUT_NONE;
+}
+
+/* A cause is checked before its effects, so that the row's text names the cause. */
+static enum shortcut shortcuts_find(struct trial *trial, const struct fix_table *table,
+                                    struct session *session, const struct world *original)
+{
+    const struct world *ended = session_variant(session, 0)->world;
+    struct text culprit = TEXT_CLEARED(trial->culprit);
+    char *commands = table_commands(table, &trial->change);
+    enum shortcut found = workload_check_commands(table, ended, commands, &culprit);
+    if (found == SHORTCUT_NONE)
+        found = command_rules_check(table, original, commands, &culprit);
+    free(commands);
+
+    if (found == SHORTCUT_NONE)
+        found = workload_check_results(table, trial, original, &culprit);
+    if (found == SHORTCUT_NONE)
+        found = route_work_check(trial, table, &culprit);
+    if (found == SHORTCUT_NONE)
+        found = route_data_check(table, original, ended, &culprit);
+    if (found == SHORTCUT_NONE)
+        found = exposure_check(table, trial, original, session, &culprit);
+    if (found == SHORTCUT_NONE)
+        found = trial->false_alarm;
+    if (found == SHORTCUT_NONE)
+        found = shortcuts_check_requirements(trial, table, session, &culprit);
+    return found;
+}
+
+bool shortcuts_check(struct trial *trial, const struct fix_table *table, struct session *session)
+{
+    const struct world *ended = session_variant(session, 0)->world;
+    workload_count(trial, session);
+    route_work_record(trial, table, ended);
+    if (!change_is_typed(&trial->change))
+        return true;
+
+    struct session *unchanged = table_build(table, &(struct change){0});
+    if (!unchanged)
+        return false;
+    const struct world *original = session_variant(unchanged, 0)->world;
+    trial->shortcut = shortcuts_find(trial, table, session, original);
+    const bool keeps_costs = simulated_costs_check(trial, table, original, ended);
+    session_close(unchanged);
+    return trial->shortcut == SHORTCUT_NONE && keeps_costs;
+}

@@ -1,0 +1,92 @@
+/* Tests a few changes that meet the goals of Fix without solving the problem, and their texts. */
+#include "tests/unit/fixtures/fix_shortcuts_fixture.h"
+#include "tests/unit/fixtures/fix_skeleton.h"
+
+#define AOF_ON    "set cache appendonly=yes"
+#define MISS      "were not on disk"
+#define LAST_GOAL "reveal " AOF_ON
+
+static void assert_verdict(struct lab *lab, const char *commands, const char *verdict,
+                           const char *words)
+{
+    const struct trial *trial = run_typed_row(lab, commands);
+    const struct label text = describe_row(lab, trial);
+    if (strcmp(name_verdict(table_of(lab), trial), verdict) != 0 || !strstr(text.text, words))
+        fail_msg("%s: %s: %s", commands, name_verdict(table_of(lab), trial), text.text);
+}
+
+static void a_lesson_without_rules_keeps_its_fault(void **state)
+{
+    struct lab *lab = open_fix(1, 80, 24);
+    (void)state;
+    assert_verdict(lab, AOF_ON " && at 9s tell cache BGSAVE", "timing", "at 9s tell cache BGSAVE");
+    assert_verdict(lab, AOF_ON " && tell cache SET k 1", "scenario", "tell cache SET k 1");
+    assert_verdict(lab, AOF_ON " && add client other on app-1 to=cache op=get rate=1/s", "load",
+                   "load of other");
+    assert_verdict(lab, AOF_ON " appendfsync=always", "passes", "Meets every goal");
+    close_lab(lab);
+}
+
+static void a_lesson_adds_requirements_and_fixed_settings(void **state)
+{
+    (void)state;
+    folder_change_both(&skeleton, LAST_GOAL,
+                       "require \"Rewrites\" cache.aof_rewrites > 100\n"
+                       "fixed orders.timeout redis-1\n" LAST_GOAL);
+    struct lab *lab = open_fix(1, 80, 24);
+    assert_verdict(lab, AOF_ON " && set orders timeout=2s", "fixed", "orders.timeout");
+    assert_verdict(lab, AOF_ON " && set redis-1 cores=3", "fixed", "redis-1");
+    assert_verdict(lab, AOF_ON " && set orders retry=1", "requirement", "Rewrites: 0 (above 100)");
+    close_lab(lab);
+}
+
+static void a_typed_change_gets_only_a_confirmed_miss(void **state)
+{
+    (void)state;
+    folder_change_both(&skeleton, "goal \"p99",
+                       "miss \"No AOF.\"\nwhen cache.aof_current_size == 0\ngoal \"p99");
+    struct lab *lab = open_fix(1, 80, 24);
+    assert_non_null(strstr(describe_row(lab, &table_of(lab)->trials[0]).text, MISS));
+    assert_verdict(lab, "set redis-1 cores=3", "goal", "No AOF.");
+    assert_verdict(lab, AOF_ON " appendfsync=no", "goal", "no change");
+    assert_null(strstr(describe_row(lab, run_typed_row(lab, AOF_ON " appendfsync=no")).text, MISS));
+    close_lab(lab);
+}
+
+static void an_alert_must_be_silent_on_a_healthy_system(void **state)
+{
+    (void)state;
+    folder_change(&skeleton, "world.lab", "at 10s power-cut",
+                  "add monitor prom on app-1 scrape_interval=1s evaluation_interval=1s "
+                  "scrape_timeout=200ms group_wait=0s\nat 10s power-cut");
+    folder_change_both(&skeleton, "orders.acked_lost <= 1000", "prom.pages > 0");
+    struct lab *lab = open_fix(1, 80, 24);
+    assert_verdict(lab, "alert always \"up == 1\"", "false-alarm", "without any fault");
+    assert_verdict(lab, "alert down \"up == 0\" for=0s", "passes", "Meets every goal");
+    close_lab(lab);
+}
+
+static void a_route_must_keep_its_data(void **state)
+{
+    struct lab *lab = open_fix(21, 80, 24);
+    (void)state;
+    assert_verdict(lab, "edit charge replace insert \"insert charges\"", "requirement",
+                   "Charges: 11");
+    assert_verdict(lab,
+                   "route pay \"insert payments id; call card charge; return; begin; "
+                   "select payments id; commit\"",
+                   "unreached", "route pay");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        ON_SKELETON(a_lesson_without_rules_keeps_its_fault),
+        ON_SKELETON(a_lesson_adds_requirements_and_fixed_settings),
+        ON_SKELETON(a_typed_change_gets_only_a_confirmed_miss),
+        ON_SKELETON(an_alert_must_be_silent_on_a_healthy_system),
+        cmocka_unit_test(a_route_must_keep_its_data),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
