@@ -6,6 +6,7 @@
 
 #include "sim/machine/calendar.h"
 #include "sim/net/payload.h"
+#include "sim/machine/cpu_use.h"
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
 #include "sim/redis/session_keys.h"
@@ -267,7 +268,7 @@ static void stats_add(struct world *world, uint32_t id, struct text *text)
 static void cpu_add(struct world *world, uint32_t id, struct text *text)
 {
     text_add(text, "# CPU\nused_cpu_sys:0.000000\nused_cpu_user:");
-    text_add_fixed(text, (int64_t)(component_at(world, id)->cpu_ns / US_NS), 6);
+    text_add_fixed(text, (int64_t)(process_cpu_time_ns(world, id) / US_NS), 6);
     text_add_char(text, '\n');
 }
 

@@ -136,7 +136,7 @@ bool shell_df(const struct shell_run *run)
         const uint64_t unit = options.values['m'] ? MIB : 1024;
         SAY(run->text,
             "  1{}-blocks       Used  Available Use% Mounted on\n/dev/vda1     {} {10} {10} {10}",
-            W(options.values['m'] ? "M" : "K"), W(type), N(size / unit),
+            W(options.values['m'] ? "M" : "K"), W(type), N((size + unit - 1) / unit),
             N((used + unit - 1) / unit), N(available / unit));
     }
     SAY(run->text, "{4}% /\n",

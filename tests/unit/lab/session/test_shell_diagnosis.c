@@ -137,6 +137,16 @@ static void sizes_agree_between_tools(void **state)
     session_close(console.session);
 }
 
+static void a_full_disk_uses_no_more_than_its_size(void **state)
+{
+    struct test_console console;
+    (void)state;
+    open_console(&console, "machine redis-1 disk-size=1800MB\nfill-disk redis-1\n");
+    assert_int_equal(read_number(&console, "df | awk '/vda1/ {print $3}'"),
+                     read_number(&console, "df | awk '/vda1/ {print $2}'"));
+    session_close(console.session);
+}
+
 /* One request computes for a minute, while short ones keep the other threads busy. */
 static void top_leads_to_the_busy_thread_of_the_dump(void **state)
 {
@@ -180,6 +190,7 @@ int main(void)
                                        cmocka_unit_test(exit_returns_to_the_previous_login),
                                        cmocka_unit_test(the_unit_file_has_the_simulated_settings),
                                        cmocka_unit_test(sizes_agree_between_tools),
+                                       cmocka_unit_test(a_full_disk_uses_no_more_than_its_size),
                                        cmocka_unit_test(top_leads_to_the_busy_thread_of_the_dump)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
