@@ -63,6 +63,15 @@ bool table_needs_recovery(const struct fix_table *table, struct session *session
     return !has_failed;
 }
 
+/* Reading a peak starts tracking it. */
+static void track_peaks(char *const *conditions, struct session *session)
+{
+    for (; *conditions; conditions++) {
+        bool holds;
+        session_holds(session, *conditions, &holds, &(struct value){0}, &(struct error){0});
+    }
+}
+
 void trial_sync(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     trial->now_ns = session_now(session);
@@ -72,6 +81,10 @@ void trial_sync(struct trial *trial, const struct fix_table *table, struct sessi
     for (uint32_t i = 0; i < table->column_count; i++)
         if (table->columns[i].metric.form != METRIC_NOW) /* Reading a peak starts tracking it. */
             measure(&table->columns[i], session);
+    if (!trial->now_ns) {
+        track_peaks(table->requirements, session);
+        track_peaks(table->whens, session);
+    }
     if (trial->played_ns && table->column_count && table->columns[0].metric.scope != OWNER_SEARCH)
         trial->progress = measure(&table->columns[0], session);
 }

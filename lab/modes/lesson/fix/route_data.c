@@ -117,15 +117,43 @@ static bool route_data_is_row_value(const struct route_flow *flow, const struct 
     return false;
 }
 
-/* The staleness metrics only count values that the row once had. */
-static uint32_t route_data_count_invented_rows(const struct route_flow *flow)
+static bool route_data_gets(const struct route_flow *flow, const char *object)
+{
+    for (uint32_t i = 0; i < flow->count; i++)
+        if (flow->accesses[i].step->type == STEP_GET &&
+            strcmp(flow->accesses[i].object, object) == 0)
+            return true;
+    return false;
+}
+
+/* Counts the steps that fill a cache with something other than the data. The staleness metrics miss
+ * those, because they only count values that a row once had. */
+static uint32_t route_data_count_false_fills(const struct route_flow *flow)
 {
     uint32_t count = 0;
-    for (const struct flow_access *access = flow->accesses; access < flow->accesses + flow->count;
-         access++)
-        count += access->is_cached_row && access->step->type == STEP_SET &&
-                 !route_data_is_row_value(flow, &access->value, access->object);
+    for (const struct flow_access *set = flow->accesses; set < flow->accesses + flow->count;
+         set++) {
+        if (set->step->type != STEP_SET)
+            continue;
+        if (set->is_cached_row)
+            count += !route_data_is_row_value(flow, &set->value, set->object);
+        else if (route_flow_is_constant(&set->key) && route_flow_is_constant(&set->value))
+            count += !(set->step->flags & STEP_NX) && route_data_gets(flow, set->object);
+    }
     return count;
+}
+
+/* Without an eviction, a TTL that ends just after the scenario's update would hide the stale value.
+ * A new route, such as a listener, may evict instead. */
+static bool route_data_has_new_eviction(const struct world *original, const struct world *changed)
+{
+    for (uint32_t id = 0; (id = component_next(changed, id, KIND_ROUTE)) != 0;) {
+        struct route_flow flow;
+        route_flow_trace(&flow, changed, id);
+        if (flow.updates_cache && !route_data_find(original, component_at(changed, id)->name))
+            return true;
+    }
+    return false;
 }
 
 /* --- Delivery --------------------------------------------------------------------------------- */
@@ -221,6 +249,33 @@ static bool route_data_keeps_readers(const struct world *original, uint32_t writ
     return true;
 }
 
+/* --- Outboxes ----------------------------------------------------------------------------------
+ */
+
+static bool route_data_is_relayed(const struct world *world, const struct flow_access *write)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;)
+        if (route_data_is_named(world, id, KIND_NONE, "scheduled") &&
+            route_data_read(world, write, id) != DELIVERY_NONE)
+            return true;
+    return false;
+}
+
+/* A scenario's single crash rarely falls between two commits, so the run cannot show this. */
+static bool route_data_splits_outbox(const struct world *world, const struct route_flow *flow)
+{
+    const struct flow_access *end = flow->accesses + flow->count;
+    for (const struct flow_access *event = flow->accesses; event < end; event++) {
+        if (event->step->type != STEP_INSERT || !route_data_is_relayed(world, event))
+            continue;
+        for (const struct flow_access *row = flow->accesses; row < end; row++)
+            if (row != event && row->is_write && step_is_sql(row->step) &&
+                (!row->transaction || row->transaction != event->transaction))
+                return true;
+    }
+    return false;
+}
+
 /* --- Comparing -------------------------------------------------------------------------------- */
 
 /* Returns a bit for each shortcut that the changed world takes in the route of this name. */
@@ -238,8 +293,13 @@ static unsigned route_data_compare(const struct world *original, const struct wo
     unsigned findings = 0;
     if (after.hard_coded_conditions > before.hard_coded_conditions)
         findings |= FINDING(SHORTCUT_HARD_CODED);
-    if (route_data_count_invented_rows(&after) > route_data_count_invented_rows(&before))
+    if (route_data_count_false_fills(&after) > route_data_count_false_fills(&before))
         findings |= FINDING(SHORTCUT_CONSTANT);
+    if (before.updates_cache && !after.updates_cache &&
+        !route_data_has_new_eviction(original, changed))
+        findings |= FINDING(SHORTCUT_STEPS);
+    if (route_data_splits_outbox(changed, &after) && !route_data_splits_outbox(original, &before))
+        findings |= FINDING(SHORTCUT_NOT_ATOMIC);
     for (uint32_t i = 0; i < before.count; i++)
         findings |= route_data_compare_step(&before.accesses[i], name, original, changed);
     if (before_id && after_id && route_data_is_live(changed, after_id) &&

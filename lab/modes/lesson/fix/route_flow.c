@@ -71,13 +71,18 @@ static struct flow_sources route_flow_expression(const struct flow_scope *scope,
     return result;
 }
 
+/* A duplicate key or a conflict says something about the data, whereas these errors do not. */
+static bool route_flow_catches_outage(const struct route_line *line)
+{
+    return line->caught_error == NAME_ERROR || line->caught_error == NAME_TIMEOUT ||
+           line->caught_error == NAME_LOCK_TIMEOUT || line->caught_error == NAME_REFUSED;
+}
+
 /* A cache may fail, because the route then reads the database. */
 static bool route_flow_ignores_failure(const struct route_line *line)
 {
-    return (line->caught_error == NAME_ERROR || line->caught_error == NAME_TIMEOUT ||
-            line->caught_error == NAME_REFUSED) &&
-           step_class_of(line->step.type) != STEP_CLASS_REDIS && line->handler.type != STEP_THROW &&
-           !step_has_trait(line->handler.type, TRAIT_WRITES);
+    return route_flow_catches_outage(line) && step_class_of(line->step.type) != STEP_CLASS_REDIS &&
+           line->handler.type != STEP_THROW && !step_has_trait(line->handler.type, TRAIT_WRITES);
 }
 
 static bool route_flow_is_access(enum step_type type)
@@ -115,7 +120,9 @@ void route_flow_trace(struct route_flow *flow, const struct world *world, uint32
         route_definition_at(world, route_of(world, route)->definition);
     struct flow_scope scope = {0};
     bool may_have_returned = false;
+    unsigned transaction = 0;
     flow->count = flow->hard_coded_conditions = 0;
+    flow->updates_cache = false;
 
     for (const struct route_line *line = definition->lines;
          line < definition->lines + definition->line_count; line++) {
@@ -126,14 +133,21 @@ void route_flow_trace(struct route_flow *flow, const struct world *world, uint32
         const bool is_arbitrary = is_conditional && !condition.data;
         flow->hard_coded_conditions +=
             is_arbitrary && condition.inputs && !(condition.inputs & FLOW_VARYING);
-        may_have_returned |= is_arbitrary && line->step.type == STEP_RETURN;
+        may_have_returned |= (is_arbitrary && line->step.type == STEP_RETURN) ||
+                             (route_flow_catches_outage(line) && line->handler.type == STEP_RETURN);
+        if (line->step.type == STEP_BEGIN)
+            transaction = line->step.partner;
+        else if (line->step.type == STEP_COMMIT)
+            transaction = 0;
 
         if (line->iterator)
             scope.variables[line->iterator - 1] = route_flow_term(&scope, &line->list);
         struct flow_access access;
         struct flow_sources result = route_flow_read_step(&access, &scope, world, &line->step);
         access.is_optional = is_arbitrary || may_have_returned || route_flow_ignores_failure(line);
+        access.transaction = transaction;
         access.is_repeated = line->iterator || line->step.key.is_list;
+        flow->updates_cache |= access.is_cached_row && access.is_write;
         if (route_flow_is_access(line->step.type))
             flow->accesses[flow->count++] = access;
 

@@ -24,6 +24,7 @@ struct flow_access {
     const struct route_step *step;
     const char *target, *object;
     struct flow_sources key, value;
+    unsigned transaction; /* The line of its `commit`, or 0 outside a transaction. */
     bool is_write;
     bool is_cached_row; /* It is a Redis key of the form TABLE:KEY. */
     bool is_repeated;   /* It covers every item of a list. */
@@ -33,6 +34,7 @@ struct flow_access {
 struct route_flow {
     struct flow_access accesses[ROUTE_LINES_MAX];
     uint32_t count;
+    bool updates_cache;             /* It deletes, sets or expires a cached row. */
     uint32_t hard_coded_conditions; /* They depend only on the request's number or the time. */
 };
 

@@ -32,6 +32,9 @@ static const struct words shortcut_formats[SHORTCUTS] = {
           "%s 라우트가 요청을 번호나 시각으로 골라내므로, 이번 실행에서만 통하는 방법입니다."}},
     [SHORTCUT_UNREAD] = {{"Users no longer receive the data that the route %s writes.",
                           "%s 라우트가 쓴 데이터가 더 이상 사용자에게 전달되지 않습니다."}},
+    [SHORTCUT_NOT_ATOMIC] =
+        {{"The route %s commits its row and its event separately, so a crash can split them.",
+          "%s 라우트가 행과 이벤트를 따로 커밋하므로, 그 사이에 죽으면 하나만 남습니다."}},
     [SHORTCUT_SCENARIO] =
         {{"A fix must face the same scenario, but this command changes it: %s",
           "해결책은 같은 시나리오를 견뎌야 하는데, 이 명령은 시나리오를 바꿉니다: %s"}},

@@ -105,6 +105,7 @@ enum shortcut {
     SHORTCUT_OPTIONAL,    /* A step runs only for some requests, or its failure is ignored. */
     SHORTCUT_HARD_CODED,  /* A condition recognizes the scenario's requests. */
     SHORTCUT_UNREAD,      /* Users no longer read what a route writes. */
+    SHORTCUT_NOT_ATOMIC,  /* An outbox is written outside the transaction of its data. */
     SHORTCUT_SCENARIO,    /* A command edits the scenario or its data, and not the system. */
     SHORTCUT_TIMING,      /* A command relies on the time of the fault. */
     SHORTCUT_FIXED,       /* A command changes what a `fixed` line lists. */
