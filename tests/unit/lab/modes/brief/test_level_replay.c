@@ -75,6 +75,9 @@ static void the_replay_can_be_skipped_paused_and_played_again(void **state)
     lab->model.screen->seek(&lab->model, 60 * SECOND_NS);
     page_wait(lab, 4 * FRAME_NS);
     assert_int_equal(now_ns(lab), 2 * SECOND_NS);
+
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_shows(lab, "Next level");
     close_lab(lab);
 }
 
@@ -195,6 +198,20 @@ static void each_stage_of_a_level_has_its_screen(void **state)
     close_lab(lab);
 }
 
+static void the_command_lists_only_the_failures_of_earlier_levels(void **state)
+{
+    char output[8192];
+    (void)state;
+    assert_int_equal(shell_run("\"$OUTAGE_PROGRAM\" brief " PATH_BRIEF_ID
+                               " --level 3 --changes fix2,fix3 --lang en",
+                               output, sizeof output),
+                     1);
+    assert_non_null(
+        strstr(output, "Level 3: Kill 3\n  pass   Kept 3: 0\nLevel 1: Kill 1\n  FAIL   Kept 1: "));
+    assert_null(strstr(output, "Kept 2"));
+    assert_null(strstr(output, "The design passes."));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -205,6 +222,7 @@ int main(void)
         cmocka_unit_test(a_design_that_cannot_be_stored_stays_open_with_a_warning),
         cmocka_unit_test(plain_mode_opens_only_levels_that_exist),
         cmocka_unit_test(the_command_reports_each_test_as_json),
-        cmocka_unit_test(each_stage_of_a_level_has_its_screen)};
+        cmocka_unit_test(each_stage_of_a_level_has_its_screen),
+        cmocka_unit_test(the_command_lists_only_the_failures_of_earlier_levels)};
     return cmocka_run_group_tests(tests, use_small_levels, remove_small_data);
 }

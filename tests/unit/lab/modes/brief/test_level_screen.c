@@ -152,6 +152,9 @@ static void a_large_design_shows_its_hosts_changes_and_prices(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, "#grow-a-chat&level=5&changes=sockets,threads,aof,autostart,bus,fetch,"
                              "second,move,heartbeat,standby,sentinel");
+    view_render(&lab->model, &lab->canvas);
+    assert_golden_canvas(&lab->canvas, "level-goals");
+
     press_keys(lab, KEYS_LEVEL_CHANGE "5");
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         page_resize(lab, sizes[i].columns, sizes[i].rows);

@@ -259,6 +259,14 @@ static void a_tap_on_a_stage_selects_its_first_unfinished_step(void **state)
     assert_int_equal(home->cursor, topic->steps[topic->required_count]);
     press_keys(lab, KEYS_ESCAPE);
     assert_int_equal(home->cursor, topic->takeaways);
+
+    /* A click selects a topic, and the arrows then stay among the topics. */
+    page_click_on(lab, topic[3].name.in[LANGUAGE_EN]);
+    assert_ptr_equal(lab->model.screen, PLACE_HOME);
+    press(lab, KEY_CODE_RIGHT);
+    press(lab, KEY_CODE_LEFT);
+    press_keys(lab, "j");
+    assert_ptr_equal(path_find_topic(&lab->model, home->cursor, NULL), &topic[4]);
     kill_program(lab);
     place_remove(&place);
 }
@@ -375,6 +383,51 @@ static void each_card_says_how_far_its_step_has_come(void **state)
     place_remove(&place);
 }
 
+static void a_changed_setting_and_its_stop_survive_a_kill(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    press_keys(lab, KEYS_ENTER);
+    struct explore *explore = explore_get_state(&lab->model);
+    struct explore_position position = explore->position;
+    char before[LINE_BYTES] = "", after[LINE_BYTES] = "";
+    assert_true(plan_apply_setting_or_fault(explore->experiment, &position.plan, "persistence=aof",
+                                            &position.tab, &(struct error){0}));
+    position.paused_stop_number = position.stop + 1;
+    position.stop = EXPERIMENT_NONE;
+    explore_move_to_position(&lab->model, &position);
+    update_finish(&lab->model);
+    location_address_add(&TEXT(before), &lab->model);
+    kill_program(lab);
+
+    lab = start_program(&place);
+    assert_shows(lab, "step 2 of 5");
+    press_keys(lab, KEYS_ENTER);
+    location_address_add(&TEXT(after), &lab->model);
+    assert_non_null(strstr(after, "persistence=aof"));
+    assert_string_equal(after, before);
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void each_list_reopens_from_its_address(void **state)
+{
+    static const char *const addresses[] = {"#list=topic&part=3", "#list=briefs", "#list=on-call",
+                                            "#list=sandbox", "#list=beliefs"};
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
+    lab->model.slices = true;
+    for (size_t i = 0; i < sizeof addresses / sizeof *addresses; i++) {
+        char address[LINE_BYTES] = "";
+        location_go(&lab->model, addresses[i]);
+        assert_string_equal(lab->model.message, "");
+        assert_true(location_append_history_key(&TEXT(address), &lab->model));
+        assert_string_equal(address, addresses[i]);
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -391,6 +444,8 @@ int main(void)
         cmocka_unit_test(the_path_leads_through_topics_levels_and_incidents),
         cmocka_unit_test(an_answer_keeps_the_stop_of_the_tour_behind_it),
         cmocka_unit_test(each_card_says_how_far_its_step_has_come),
+        cmocka_unit_test(a_changed_setting_and_its_stop_survive_a_kill),
+        cmocka_unit_test(each_list_reopens_from_its_address),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -252,6 +252,27 @@ static void a_question_can_be_removed_or_sent_to_the_discussion(void **state)
     close_lab(lab);
 }
 
+static void a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker(void **state)
+{
+    (void)state;
+    struct lab *lab = open_planner(LANGUAGE_EN);
+    const struct discussions *discussions = &meeting_of(&lab->model)->plan.discussions;
+    planner_clear(&lab->model);
+    assert_true(planner_add_discussion(&lab->model, FOREIGN_QUESTION, "Mina"));
+    assert_true(planner_add_discussion(&lab->model, FOREIGN_QUESTION, "Joon"));
+    assert_int_equal(discussions->count, 1);
+    assert_string_equal(discussions->items[0].askers, "Mina, Joon");
+
+    for (int i = 1; i <= AGENDA_ROWS; i++) {
+        char question[64] = "";
+        text_printf(&TEXT(question), "Who bakes croissant %d?", i);
+        assert_true(planner_add_discussion(&lab->model, question, ""));
+        assert_true(agenda_mentions(&meeting_of(&lab->model)->plan, question));
+    }
+    assert_int_equal(discussions->count, AGENDA_ROWS);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -262,6 +283,7 @@ int main(void)
         cmocka_unit_test(taps_give_a_question_the_time_of_another),
         cmocka_unit_test(questions_beyond_the_agenda_share_its_discussions),
         cmocka_unit_test(notes_become_a_meeting_of_their_questions),
-        cmocka_unit_test(a_question_can_be_removed_or_sent_to_the_discussion)};
+        cmocka_unit_test(a_question_can_be_removed_or_sent_to_the_discussion),
+        cmocka_unit_test(a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

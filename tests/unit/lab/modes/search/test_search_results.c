@@ -251,6 +251,51 @@ static void a_result_opens_on_the_value_that_matched(void **state)
     assert_string_equal(explore->experiment->controls[explore->position.tab].name, "fsync");
 }
 
+/* A scene takes precedence, so the test looks for a value that no scene is about. */
+static void a_value_without_a_scene_opens_on_its_tab(void **state)
+{
+    struct lab *lab = go_home(state, 120, 40);
+    const struct explore *explore = explore_get_state(&lab->model);
+    const struct experiment *experiment = home_get_experiments(&lab->model)->items[0];
+    struct found *results = found_of(&lab->model);
+    for (int i = 0; i < experiment->control_count; i++) {
+        const struct experiment_control *control = &experiment->controls[i];
+        const struct experiment_value *value = &control->values[control->value_count - 1];
+        char query[LINE_BYTES] = "", expected[LINE_BYTES] = "", settings[LINE_BYTES] = "";
+        text_printf(&TEXT(query), "%s %s", experiment->title.in[LANGUAGE_EN],
+                    value->label.in[LANGUAGE_EN]);
+        submit_search(lab, query);
+        const struct found_row *row =
+            found_find_row(results, &(struct found_row){.kind = FOUND_EXPERIMENT});
+        if (!row || row->scene_number || row->control_number != i + 1 || !row->value_number)
+            continue;
+
+        results->cursor = (uint32_t)(row - results->rows);
+        found_open_selected(&lab->model);
+        text_printf(&TEXT(expected), " %s=%s", control->name, value->name);
+        plan_append_settings_and_faults(&TEXT(settings), explore->experiment,
+                                        &explore->position.plan, ' ');
+        assert_non_null(strstr(settings, expected));
+        assert_int_equal(explore->position.tab, i);
+        return;
+    }
+    fail_msg("No query has matched a value.");
+}
+
+static void a_new_prompt_starts_without_the_last_ones_results(void **state)
+{
+    struct lab *lab = go_home(state, 80, 24);
+    type_and_wait(lab, "/replica backup");
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "/");
+    assert_hides(lab, "Is a replica a backup?");
+
+    /* The most common word with these letters completes them. */
+    type(lab, "conne");
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(found_of(&lab->model)->query, "connection");
+}
+
 static int open_shared_lab(void **state)
 {
     *state = open_lab(LANGUAGE_EN);
@@ -278,6 +323,8 @@ int main(void)
         cmocka_unit_test(help_prints_a_preview_without_hidden_figures),
         cmocka_unit_test(an_emptied_or_fruitless_query_shows_no_old_results),
         cmocka_unit_test(a_result_opens_on_the_value_that_matched),
+        cmocka_unit_test(a_value_without_a_scene_opens_on_its_tab),
+        cmocka_unit_test(a_new_prompt_starts_without_the_last_ones_results),
     };
     return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
 }

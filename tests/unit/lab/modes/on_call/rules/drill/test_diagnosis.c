@@ -135,6 +135,14 @@ static void no_finding_outlives_its_cause(void **state)
     append_picture(&TEXT_CLEARED(picture), drill);
     assert_non_null(strstr(picture, "[has errors]"));
 
+    /* What was seen before an undo says nothing about the restored state. */
+    type_line(drill, "ssh app-1 systemctl stop chat");
+    inspect_every_program(drill);
+    type_line(drill, "undo");
+    append_picture(&TEXT_CLEARED(picture), drill);
+    assert_non_null(strstr(picture, "[not checked][not checked][not checked][not checked]"));
+
+    inspect_every_program(drill);
     type_variant(drill, "solution");
     type_line(drill, "wait 60");
     type_line(drill, "wait 30");
