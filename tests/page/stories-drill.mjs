@@ -6,7 +6,7 @@ import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
 const MAX_TAPS = 40;
 const HEIGHT_ABOVE_KEYBOARD = 480;
 // "Skip ahead" is left out, so the story also checks that the clock runs by itself.
-const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'Test my repair', 'See the checklist', 'Name the cause'];
+const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'Test my repair', 'See the checklist', 'Name the cause', 'See the summary'];
 
 async function tapMainButtonUntil(tab, lastLabel) {
   const findMainLabel = async () => {
@@ -82,6 +82,8 @@ export default {
     await tab.waitForState(({screen}) => screen === 'cause-question');
     const {height} = await tapWords(tab, 'Redis reached');
     assert.ok(height >= 44, `the answer has ${height} px`);
+    await tab.shows('Right.');
+    await tapMainButtonUntil(tab, 'See the summary');
     await tab.shows('Right.');
     await tab.isAt('#drill=logins-fail-again');
     await tab.page.tap('#more');

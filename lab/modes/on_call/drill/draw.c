@@ -103,6 +103,10 @@ static const char *drill_view_get_enter_label(const struct model *model)
         return tr(model->language, "Stop the command", "명령 중단");
     if (drill_busy(drill))
         return tr(model->language, "Skip ahead", "건너뛰기");
+    if (drill_ending_is_question_due(drill_view_of(model)))
+        return model_say(model, &layout->ending_label);
+    if (drill_verdict(drill) == DRILL_PASSED && drill_view_of(model)->has_answered)
+        return tr(model->language, "See the summary", "요약 보기");
     if (drill_view_of(model)->offers_edit)
         return tr(model->language, "Show the edit", "수정 내용 보기");
     if (drill_verdict(drill) == DRILL_PASSED)

@@ -1,4 +1,7 @@
-/* The end of an incident: the question "What was it?", and then one page about its cause. */
+/*
+ * An incident's question about its cause, and its last page. The question comes before the first
+ * hint that names the cause, or else after the test.
+ */
 #include "lab/modes/on_call/drill/screen.h"
 
 #include <string.h>
@@ -31,8 +34,22 @@ static void ending_select_answer(struct model *model, int index)
 
 static void ending_submit(struct model *model)
 {
-    drill_view_of(model)->has_answered = true;
-    model_show_first(model, &drill_ending_screen);
+    struct drill_view *view = drill_view_of(model);
+    view->has_answered = true;
+    if (drill_verdict(view->drill) == DRILL_PASSED) {
+        model_show_first(model, &drill_ending_screen);
+        return;
+    }
+
+    diagnosis_print_feedback(view->drill, view->answer);
+    drill_screen_show_console(model);
+    drill_view_update(model);
+}
+
+bool drill_ending_is_question_due(const struct drill_view *view)
+{
+    return !view->was_asked && !view->has_answered &&
+           diagnosis_next_hint_reveals_cause(view->drill);
 }
 
 static bool ending_get_answers(const struct model *model, struct choice_list *list)
@@ -50,6 +67,8 @@ static bool ending_get_answers(const struct model *model, struct choice_list *li
                              .click_confirms = true,
                              .heading = tr(model->language, "What was it?", "원인은 무엇이었나요?"),
                              .confirm_label = tr(model->language, "submit the answer", "답 제출")};
+    if (drill_verdict(view->drill) != DRILL_PASSED)
+        list->heading = tr(model->language, "What is the cause?", "원인은 무엇일까요?");
     if (view->has_selected_answer)
         list->selected = (int)view->answer;
     return true;
@@ -77,6 +96,7 @@ static void ending_open_question(struct model *model, uint64_t unused)
 {
     (void)unused;
     model->asking = FIELD_NONE;
+    drill_view_of(model)->was_asked = true;
     if (drill_view_of(model)->has_answered)
         model_show_first(model, &drill_ending_screen);
     else

@@ -139,7 +139,7 @@ static void drill_view_press_enter(struct model *model)
         drill_advance_until_ready(view->drill);
     else if (oncall_is_command_incomplete(drill_console(view->drill)))
         drill_discard_incomplete(view->drill);
-    else if (drill_verdict(view->drill) == DRILL_PASSED)
+    else if (drill_verdict(view->drill) == DRILL_PASSED || drill_ending_is_question_due(view))
         drill_view_get_layout(view)->ending_screen->open(model, 0);
     else if (view->offers_edit)
         drill_editing_show_edit(model);

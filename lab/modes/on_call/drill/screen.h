@@ -14,7 +14,7 @@ enum { DRILL_UNDO_ITEM = 1, DRILL_TEST_ITEM };
 enum drill_stage {
     DRILL_STAGE_WORKING,
     DRILL_STAGE_PASSED,
-    DRILL_STAGE_ASKED,    /* An incident's closing question has been shown. */
+    DRILL_STAGE_ASKED,    /* An incident's question has been shown. */
     DRILL_STAGE_FINISHED, /* The last page has been shown. */
     DRILL_STAGES
 };
@@ -42,8 +42,9 @@ struct drill_view {
     const char *previous_caption; /* The name of the caption before the last line. */
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies, or -1 at first. */
-    uint32_t answer;   /* The selected answer to an incident's closing question. */
+    uint32_t answer;   /* The selected answer to an incident's question. */
     bool has_selected_answer, has_answered;
+    bool was_asked; /* The question has been shown, and so no longer comes before a hint. */
 };
 
 /* The first opens with a drill's index among home's drills, or with its step of the path. */
@@ -68,6 +69,11 @@ void drill_view_continue(struct model *model);
 
 void drill_editing_sync(struct model *model);
 void drill_editing_show_edit(struct model *model);
+
+/* --- ending.c --------------------------------------------------------------------------------- */
+
+/* Returns whether Enter asks for the cause, because the next hint would give it away. */
+bool drill_ending_is_question_due(const struct drill_view *view);
 
 /* --- storage.c -------------------------------------------------------------------------------- */
 

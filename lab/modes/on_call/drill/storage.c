@@ -2,7 +2,7 @@
  * Saves the work on a listed drill with the learner's progress, and restores it.
  *
  * The record's text is the journal. Its number is the stage, plus DRILL_STAGES times the number of
- * the selected answer to an incident's closing question.
+ * the selected answer to an incident's question. Only at DRILL_STAGE_ASKED is it not yet submitted.
  */
 #include "lab/modes/on_call/drill/screen.h"
 
@@ -21,7 +21,9 @@ static void drill_storage_update_stage(struct model *model)
     else if (model->screen != &drill_ending_screen && model->screen != &drill_result_screen)
         shown = DRILL_STAGE_PASSED;
 
-    if (drill_verdict(view->drill) != DRILL_PASSED)
+    if (view->was_asked && !view->has_answered && diagnosis_next_hint_reveals_cause(view->drill))
+        view->stage = DRILL_STAGE_ASKED;
+    else if (drill_verdict(view->drill) != DRILL_PASSED)
         view->stage = DRILL_STAGE_WORKING;
     else if (shown > view->stage)
         view->stage = shown;
@@ -34,9 +36,9 @@ void drill_storage_save(struct model *model)
     const size_t bytes = drill_can_undo(view->drill) ? journal->used : 0;
     struct saved_result record = home_make_drill_work_key(drill_about(view->drill)->id);
     drill_storage_update_stage(model);
-    if (view->stage != DRILL_STAGE_WORKING)
-        record.number =
-            view->stage + DRILL_STAGES * (view->has_selected_answer + (int64_t)view->answer);
+    record.number = view->stage;
+    if (view->has_answered || (view->has_selected_answer && view->stage == DRILL_STAGE_ASKED))
+        record.number += DRILL_STAGES * (1 + (int64_t)view->answer);
     if (view->index < 0 || (bytes == view->saved_bytes && record.number == view->saved_number))
         return;
 
@@ -53,16 +55,22 @@ void drill_storage_save(struct model *model)
 
 static void drill_storage_restore_ending(struct drill_view *view, int64_t number)
 {
-    if (number < 0 || drill_verdict(view->drill) != DRILL_PASSED)
+    if (number < 0)
         return;
 
-    view->stage = (enum drill_stage)(number % DRILL_STAGES);
+    /* In another version, the same commands may not lead as far. */
+    const enum drill_stage stage = (enum drill_stage)(number % DRILL_STAGES);
+    if (stage != DRILL_STAGE_WORKING && drill_verdict(view->drill) != DRILL_PASSED &&
+        (stage != DRILL_STAGE_ASKED || !diagnosis_next_hint_reveals_cause(view->drill)))
+        return;
+
+    view->stage = stage;
     view->reopens_ending = view->stage >= DRILL_STAGE_ASKED;
     const int64_t answer_number = number / DRILL_STAGES;
     if (answer_number && answer_number <= diagnosis_count_answers(view->drill)) {
         view->answer = (uint32_t)answer_number - 1;
         view->has_selected_answer = true;
-        view->has_answered = view->stage == DRILL_STAGE_FINISHED;
+        view->has_answered = view->stage != DRILL_STAGE_ASKED;
     }
 }
 

@@ -109,6 +109,13 @@ static void pass_with_hints(struct lab *lab)
         press(lab, KEY_CODE_ENTER);
 }
 
+static void answer_and_pass(struct lab *lab)
+{
+    type(lab, "1");
+    press(lab, KEY_CODE_ENTER);
+    pass_with_hints(lab);
+}
+
 static void open_invitation(struct lab *lab)
 {
     lab->model.slices = true;
@@ -171,7 +178,7 @@ static const struct scene scenes[] = {
     {"calls", .address = "#", .keys = "c"},
     {"drill", BUTTON_IN_ROW, .address = "#drill=site-down"},
     {"cause-question", BUTTON_IN_ROW, .prepare = pass_with_hints},
-    {"cause", BUTTON_IN_ROW, .keys = "1\n"},
+    {"cause", BUTTON_IN_ROW, .prepare = answer_and_pass},
     {"runbook", BUTTON_IN_ROW, .address = "#drill=reuse", .prepare = pass_with_hints},
     {"phone", BUTTON_IN_ROW, .address = "#error-pages"},
     {"call", BUTTON_IN_ROW, .prepare = acknowledge_page},

@@ -156,6 +156,25 @@ void diagnosis_get_answer(const struct drill *drill, uint32_t index,
     drill_split_first_sentence(answer->choice, &TEXT(answer->feedback));
 }
 
+bool diagnosis_next_hint_reveals_cause(const struct drill *drill)
+{
+    const struct drill_rule *rule = drill_find_rule(drill, DRILL_CASE, drill->advice.name);
+    return rule && rule->has_option && diagnosis_count_answers(drill) &&
+           drill_next_enter(drill) == DRILL_ENTER_HINT;
+}
+
+void diagnosis_print_feedback(struct drill *drill, uint32_t index)
+{
+    struct diagnosis_answer answer;
+    diagnosis_get_answer(drill, index, &answer);
+    if (answer.is_right)
+        transcript_printf(drill->console, ONCALL_STATUS, "%s %s",
+                          DRILL_TR(drill, "Right.", "정답입니다."), answer.choice);
+    else
+        transcript_printf(drill->console, ONCALL_STATUS, "%s %s",
+                          DRILL_TR(drill, "Not quite.", "오답입니다."), answer.feedback);
+}
+
 void diagnosis_append_part(struct text *to, const struct drill *drill, enum diagnosis_part part)
 {
     const char *item = diagnosis_part_types[part].item;

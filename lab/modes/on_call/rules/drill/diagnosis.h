@@ -26,6 +26,9 @@ uint32_t diagnosis_count_answers(const struct drill *drill);
 /* The incident's ID decides the order, so it is the same in every run and language. */
 void diagnosis_get_answer(const struct drill *drill, uint32_t index,
                           struct diagnosis_answer *answer);
+/* Returns whether Enter would show a hint that names the cause, so that the question is due. */
+bool diagnosis_next_hint_reveals_cause(const struct drill *drill);
+void diagnosis_print_feedback(struct drill *drill, uint32_t index); /* It goes to the console. */
 
 enum diagnosis_part {
     DIAGNOSIS_CAUSE,

@@ -79,19 +79,6 @@ static bool drill_is_remember_action(const struct drill_rule *rule)
     return rule->kind == DRILL_ACTION && strcmp(drill_word(rule, rule->action), "remember") == 0;
 }
 
-static void drill_announce(struct drill *drill, enum oncall_kind kind, const char *name)
-{
-    char announcement[DRILL_TEXT_BYTES];
-    drill_item_add(drill, &TEXT_CLEARED(announcement), DRILL_SECTION_CAPTIONS, name);
-    transcript_add(drill->console, kind, announcement);
-}
-
-static void drill_narrate(struct drill *drill, const char *name)
-{
-    drill->narration = name;
-    drill_announce(drill, ONCALL_STATUS, name);
-}
-
 static void drill_run_action(struct drill *drill, const struct drill_rule *rule)
 {
     char source[COMMAND_BYTES], line[COMMAND_BYTES];
@@ -109,7 +96,7 @@ static void drill_run_action(struct drill *drill, const struct drill_rule *rule)
         ok = drill_remember(&drill->progress, drill_word(rule, rule->action + 1),
                             command_word(&command, 2));
     else if (ok && strcmp(verb, "say") == 0)
-        drill_narrate(drill, drill_word(rule, rule->action + 1));
+        drill->narration = drill_word(rule, rule->action + 1);
     else if (ok && strcmp(verb, "measure") == 0)
         drill_restart_totals(drill);
     else if (ok && !drill_is_wait_action(rule))
@@ -173,13 +160,15 @@ void drill_outdate_findings(struct drill *drill, const struct drill_rule *event)
 
 void drill_start_event(struct drill *drill, const struct drill_rule *event)
 {
+    char announcement[DRILL_TEXT_BYTES];
     drill->event = event;
     drill->narration = NULL;
     /* The leading `remember` actions run first, so that the announcement can use their values. */
     for (drill->action = event + 1; drill_is_remember_action(drill->action); drill->action++)
         if (!drill->action->action || drill_holds(drill, drill->action))
             drill_run_action(drill, drill->action);
-    drill_announce(drill, ONCALL_ALERT, event->name);
+    drill_item_add(drill, &TEXT_CLEARED(announcement), DRILL_SECTION_CAPTIONS, event->name);
+    transcript_add(drill->console, ONCALL_ALERT, announcement);
     drill_get_behavior(drill)->begin_event(drill, event);
     drill->progress.acted_ns = drill_now(drill);
     drill_refresh(drill);

@@ -24,7 +24,7 @@ static const struct drill_syntax {
     [DRILL_TRAFFIC] = {"traffic", "traffic CLIENT...", NULL, 2, 0, DRILL_END},
     [DRILL_ALLOW] = {"allow", "allow lost|failed|downtime VALUE", NULL, 3, 0, DRILL_END},
     [DRILL_STEP] = {"step", "step NAME [once] CONDITION", "once", 3, 2, DRILL_END},
-    [DRILL_CASE] = {"case", "case NAME [CONDITION]", NULL, 2, 2, DRILL_STEP},
+    [DRILL_CASE] = {"case", "case NAME [reveals] [CONDITION]", "reveals", 2, 2, DRILL_STEP},
     [DRILL_SYMPTOM] = {"symptom", "symptom NAME [CONDITION]", NULL, 2, 2, DRILL_END},
     [DRILL_EVENT] = {"event", "event NAME [anytime|pause] [CONDITION]", "anytime", 2, 2, DRILL_END},
     [DRILL_TEST] = {"test", "test", NULL, 1, 0, DRILL_END},

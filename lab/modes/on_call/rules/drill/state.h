@@ -52,7 +52,7 @@ struct drill_rule {
     enum drill_rule_kind kind;
     struct command_packed *words; /* A shell line has two: its host and its text. */
     const char *name;
-    bool has_option;                   /* `once`, `anytime` or `passes`. */
+    bool has_option;                   /* `once`, `anytime`, `reveals` or `passes`. */
     bool pauses;                       /* An event with `pause`. */
     bool is_included;                  /* It has the line number of its `include`. */
     unsigned condition, condition_end; /* A range of words, which is true if it is empty. */

@@ -52,20 +52,42 @@ static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
         assert_int_equal(view->index, i);
         assert_true(drills->items[i].type->hides_cause);
         follow_hints(lab);
-        assert_true(drills->is_passed[i]);
 
+        /* The question precedes the hints that name the cause, and so any repair. */
+        assert_false(drill_used_hints(view->drill));
+        assert_int_equal(drill_verdict(view->drill), DRILL_UNTESTED);
         struct diagnosis_answer answer;
         assert_ptr_equal(lab->model.screen, &drill_question_screen);
         check_incident_sizes(lab);
         diagnosis_get_answer(view->drill, 0, &answer);
         tap(lab, choice_list_make_spot(0));
+        assert_int_equal(shows(lab, "정답입니다"), answer.is_right);
 
+        follow_hints(lab);
+        assert_true(drills->is_passed[i]);
+        assert_ptr_equal(lab->model.screen, &drill_ending_screen);
         check_incident_sizes(lab);
         assert_int_equal(shows(lab, "정답입니다"), answer.is_right);
         assert_int_equal(shows(lab, "오답입니다"), !answer.is_right);
         tap(lab, spot_key("Enter"));
     }
     assert_ptr_not_equal(lab->model.screen, &drill_screen);
+    close_lab(lab);
+}
+
+static void a_skipped_question_returns_after_the_test(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(drill_screen_open(&lab->model, "logins-fail-again"));
+    follow_hints(lab);
+    press(lab, KEY_CODE_ESCAPE);
+    follow_hints(lab);
+
+    model_set_language(&lab->model, LANGUAGE_EN);
+    page_resize(lab, 80, 24);
+    assert_shows(lab, "What was it?");
+    assert_shows(lab, "✓ passed with hints");
     close_lab(lab);
 }
 
@@ -115,6 +137,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(hints_alone_finish_each_incident_and_lead_to_the_next),
+        cmocka_unit_test(a_skipped_question_returns_after_the_test),
         cmocka_unit_test(a_narrow_screen_has_the_method_in_one_line),
         cmocka_unit_test(a_table_is_narrowed_instead_of_wrapped),
         cmocka_unit_test(a_phone_has_room_for_the_main_label),

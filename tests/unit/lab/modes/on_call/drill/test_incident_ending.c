@@ -1,6 +1,8 @@
-/* Answers an incident's closing question on screen with each of its choices. */
+/* Answers an incident's question on screen with each of its choices, before and after the test. */
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/small_data_fixture.h"
+
+#include "lab/modes/on_call/rules/play/program_prompt.h"
 
 /* Returns the opening words, which a line break or the style of code does not interrupt. */
 static const char *cut_to_opening(char *text)
@@ -10,17 +12,37 @@ static const char *cut_to_opening(char *text)
     return text;
 }
 
+static void press_enter_until(struct lab *lab, const struct screen *screen)
+{
+    for (int presses = 0; lab->model.screen != screen; presses++) {
+        assert_in_range(presses, 0, 100);
+        press_keys(lab, KEYS_MAIN_BUTTON);
+    }
+}
+
 static void only_the_right_choice_is_called_right(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     const struct drill *drill = open_stored_drill(lab, "site-down");
     struct drill_view *view = drill_view_of(&lab->model);
-    for (int presses = 0; lab->model.screen != &drill_question_screen; presses++) {
-        assert_in_range(presses, 0, 100);
-        press_keys(lab, KEYS_MAIN_BUTTON);
+    press_enter_until(lab, &drill_question_screen);
+
+    /* Before the repair, the feedback goes to the console. */
+    for (uint32_t i = 0; i < diagnosis_count_answers(drill); i++) {
+        struct diagnosis_answer answer;
+        diagnosis_get_answer(drill, i, &answer);
+        view->has_answered = false;
+        drill_question_screen.open(&lab->model, 0);
+        oncall_clear_screen(drill_console(drill));
+        page_click_on(lab, cut_to_opening(answer.choice));
+
+        assert_ptr_equal(lab->model.screen, &drill_screen);
+        assert_int_equal(shows(lab, "Right."), answer.is_right);
+        assert_shows(lab, cut_to_opening(answer.feedback));
     }
 
+    press_enter_until(lab, &drill_ending_screen);
     for (uint32_t i = 0; i < diagnosis_count_answers(drill); i++) {
         struct diagnosis_answer answer;
         diagnosis_get_answer(drill, i, &answer);

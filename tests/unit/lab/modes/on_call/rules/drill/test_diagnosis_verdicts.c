@@ -181,7 +181,6 @@ static void undo_takes_back_the_setting_that_lost_sessions_in_the_test(void **st
     type_lines(drill, REDIS("redis-cli CONFIG SET stop-writes-on-bgsave-error no\n"
                             "redis-cli CONFIG REWRITE") "test");
     assert_headline(drill, "unsaved sessions");
-    assert_transcript(drill, "pauses the logins, and crashes Redis");
 
     type_lines(drill, "undo");
     drill_expand(drill, &TEXT_CLEARED(value), "{redis.running:stop-writes-on-bgsave-error}");
