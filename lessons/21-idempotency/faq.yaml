@@ -45,7 +45,7 @@
     question: "Does a rollback undo a call to an external API?"
     conclusion: "A rollback undoes only the changes in your own database, so the external charge remains while your record of it disappears."
     fix: "Send an `Idempotency-Key` with the call, commit a pending payment before it, and reconcile old pending rows with the provider."
-    words: "external API rollback, charged but no record, crash before commit, side effect, outside the transaction, undo HTTP call, payment row missing, third party, @Transactional covers a REST call"
+    words: "external API rollback, rolled back after the call, charged but no record, crash before commit, side effect, outside the transaction, undo HTTP call, payment row missing, third party, @Transactional covers a REST call"
   ko:
     question: "트랜잭션을 롤백하면 외부 API 호출도 취소되나요?"
     conclusion: "롤백은 자기 DB의 변경만 되돌리므로, 외부의 카드 승인은 그대로 남고 결제 기록만 사라집니다."
