@@ -211,6 +211,10 @@ static void the_evidence_agrees_with_the_endings(void **state)
     assert_transcript(drill, "\"session:f9568375\"");
     assert_transcript(drill, "(integer) 431");
 
+    /* Nobody has lowered the limit. */
+    type_lines(drill, REDIS("grep -c maxmemory /var/log/redis/redis-server.log"));
+    assert_transcript(drill, "redis-server.log\n0\n");
+
     type_lines(drill, APP("echo a=b > /opt/chat/application-prod.properties"));
     assert_transcript(drill, "no effect in the lab: /opt/chat/application-prod.properties");
     drill_close(drill);
