@@ -189,6 +189,15 @@ static void undo_takes_back_the_setting_that_lost_sessions_in_the_test(void **st
     drill_close(drill);
 }
 
+static void undo_takes_back_a_kill_whose_loss_appears_in_the_test(void **state)
+{
+    struct drill *drill = open_repaired("site-down");
+    (void)state;
+    type_lines(drill, REDIS("pkill -9 redis") "test\nundo");
+    assert_transcript(drill, "before `pkill -9 redis`");
+    drill_close(drill);
+}
+
 static void the_caption_explains_a_restart_during_the_test(void **state)
 {
     struct drill *drill = open_repaired("site-down");
@@ -246,6 +255,7 @@ int main(void)
         cmocka_unit_test(a_risky_setting_gets_its_remark),
         cmocka_unit_test(a_failure_says_what_happened),
         cmocka_unit_test(undo_takes_back_the_setting_that_lost_sessions_in_the_test),
+        cmocka_unit_test(undo_takes_back_a_kill_whose_loss_appears_in_the_test),
         cmocka_unit_test(the_caption_explains_a_restart_during_the_test),
         cmocka_unit_test(the_evidence_agrees_with_the_endings),
         cmocka_unit_test(an_include_reads_only_shared_rules),
