@@ -42,7 +42,7 @@ label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
 label_tests(chat IN sim/server/chat NAMED chat_example chat_cards chat_outcomes_random chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
 # An experiment's test plays its tours, and checks the tables and claims of its answers.
 string(JOIN "|" TOPIC_NAMES ${TOPIC_EXPERIMENTS} ${STORY_EXPERIMENTS})
-label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions repairs tradeoffs random_states
+label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions named_causes repairs tradeoffs random_states
             "explore_(fixes|live)")
 label_tests(drill NAMED "drill.*")
 

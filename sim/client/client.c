@@ -472,6 +472,7 @@ const struct kind client_kind = {
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,
+    .count_members = seats_all,
     .on_missed = deadlines_record_misses,
     .is_dark = outage_seconds_now,
 };

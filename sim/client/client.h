@@ -253,6 +253,7 @@ struct client {
 
     uint64_t refused, timed_out, retries;
     uint64_t connected, connects, connect_failures, moved, logged_out;
+    uint64_t last_accepted_ns; /* When the newest attempt that has connected was begun. */
     struct stream jitter;
     struct row_list delayed; /* requests that retry or think */
     struct row_list free;    /* places */

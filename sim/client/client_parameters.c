@@ -35,9 +35,11 @@ const struct parameter client_parameters[] = {
     [CLIENT_CONNECTIONS] =
         {"connections", UNIT_COUNT, 1, 1000000, "auto", "auto=0", true,
          "Maximum connections. auto means 50 (1 with rate=max, 1000 with op=ws or location). With "
-         "a pool, this setting limits concurrent requests, and auto means no limit",
+         "op=http, auto grows to one per request if lost SYNs hold up waiting requests. With a "
+         "pool, this setting limits concurrent requests, and auto means no limit",
          "최대 커넥션 수. auto이면 보통 50개, rate=max에서는 1개, op=ws와 location에서는 "
-         "1000개입니다. 풀을 쓸 때는 최대 동시 요청 수를 뜻하며, 이때 auto이면 제한이 없습니다"},
+         "1000개입니다. op=http에서 SYN 손실로 요청이 밀리면 auto는 요청마다 하나로 늘어납니다. "
+         "풀을 쓸 때는 최대 동시 요청 수를 뜻하며, 이때 auto이면 제한이 없습니다"},
     [CLIENT_PIPELINE] = {"pipeline", UNIT_COUNT, 1, 10000, "1", NULL, true,
                          "Maximum outstanding requests per connection. With rate=max, requests are "
                          "sent in batches of this size",

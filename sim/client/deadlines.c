@@ -126,9 +126,9 @@ void deadlines_record_misses(struct world *world, uint32_t id, unsigned cause, i
     deadlines_end_pending(world, id, count, sent_ns);
 
     /* A disconnected recipient already counts toward the downtime through its connection. */
-    if (cause == MISSED_AWAY)
+    if (cause == MISSED_AWAY || cause == MISSED_WITHDRAWN)
         outage_seconds_add_deliveries(world, id, -count, sent_ns);
-    if (count <= 0)
+    if (count <= 0 || cause == MISSED_WITHDRAWN)
         return;
 
     downtime_record_failed_deliveries(world, (uint64_t)count, sent_ns);

@@ -29,6 +29,8 @@ uint32_t place_take(struct world *world, uint32_t id); /* an unused one; 0 full 
 /* Takes the place out of its list and makes it unused; its socket is the caller's to close. */
 void place_clear(struct world *world, uint32_t id, uint32_t place);
 
+/* Call this when a connection attempt has timed out. It may raise connections=auto. */
+void pool_grow_after_lost_syn(struct world *world, uint32_t id, const struct place *attempt);
 /* pool_limit.c, of the i-th target: another connection is opened; an idle one is closed. */
 bool target_needs_more(const struct world *world, uint32_t id, uint32_t i);
 bool target_has_too_many(const struct world *world, uint32_t id, uint32_t i);

@@ -10,6 +10,7 @@
  */
 #include "sim/client/places.h"
 
+#include "sim/engine/minmax.h"
 #include "sim/net/failure.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/users.h"
@@ -330,6 +331,7 @@ static void pool_connected(struct world *world, uint32_t id, uint32_t place)
     }
     c->connected++;
     c->connects++;
+    c->last_accepted_ns = max_u64(c->last_accepted_ns, p->since_ns);
     p->state = PLACE_SECURING;
     trace(world, id, TRACE_CONNECTED, p->on.to, 0);
     if (speak_connected(world, id, p))

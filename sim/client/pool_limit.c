@@ -1,6 +1,7 @@
 /* Limits how many connections a client may open, and stalls reading on some of them. */
 #include "sim/client/users.h"
 #include "sim/client/places.h"
+#include "sim/engine/minmax.h"
 
 uint32_t pool_limit(const struct world *world, uint32_t id)
 {
@@ -37,6 +38,24 @@ bool target_has_too_many(const struct world *world, uint32_t id, uint32_t i)
     const struct client *c = client_of(world, id);
     return target_at(world, c, i)->place_count > target_limit(world, id) ||
            (c->people.count != 0 && users_has_excess_connection(world, id, i));
+}
+
+/* In an overload, timeouts close connections so fast that the server's accept queue drops SYNs. If
+ * those attempts kept all of the client's connections, the server would go idle, whereas real users
+ * do not wait for each other. An attempt has lost its SYN if a later one was accepted. */
+void pool_grow_after_lost_syn(struct world *world, uint32_t id, const struct place *attempt)
+{
+    const struct client *client = client_of(world, id);
+    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+    if (file[CLIENT_CONNECTIONS] != CLIENT_CONNECTIONS_AUTO ||
+        parameter_get(world, id, CLIENT_OP) != CLIENT_OP_HTTP || client_closed_loop(world, id) ||
+        client->people.count != 0)
+        return;
+
+    if (client->last_accepted_ns > attempt->since_ns &&
+        client->first.waiting_count > pool_limit(world, id))
+        parameter_put(world, id, CLIENT_CONNECTIONS,
+                      min_u64(client->in_flight, client_parameters[CLIENT_CONNECTIONS].maximum));
 }
 
 void pool_stall(struct world *world, uint32_t id, uint32_t count)

@@ -86,6 +86,7 @@ void pool_time_out(struct world *world, uint32_t id)
         const struct place *conn = place_at(world, c, i);
         if (conn->since_ns + connect_timeout_ns > world->now_ns)
             break;
+        pool_grow_after_lost_syn(world, id, conn);
         connector_skip_discovery_node(&conn->on, &c->route);
         if (fails_request)
             pool_failed(world, id, i, REQUEST_TIMED_OUT);

@@ -9,6 +9,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/tcp/tcp_reachability.h"
+#include "sim/rabbitmq/broker.h"
 #include "sim/route/queue.h"
 #include "sim/server/blocker.h"
 #include "sim/server/server.h"
@@ -124,9 +125,12 @@ static struct failure_cause request_facts_find_dead_broker(const struct world *w
     for (uint32_t i = 1; publish_is_blind(world, id) && i <= client->place_limit; i++) {
         const struct place *connection = place_at(world, client, i);
         const uint32_t socket = connection->on.socket;
-        if (connection->state != PLACE_UNUSED && socket != 0 &&
-            (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)))
+        if (connection->state == PLACE_UNUSED || socket == 0)
+            continue;
+        if (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket))
             return failure_cause_of_connection(world, id, &connection->on, REASON_UNAVAILABLE);
+        if (broker_blocks_publishers(world, connection->on.to))
+            return (struct failure_cause){REASON_NO_RESPONSE, connection->on.to};
     }
     return (struct failure_cause){0};
 }

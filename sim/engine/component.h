@@ -248,6 +248,8 @@ struct kind {
     uint64_t (*payloads)(const struct world *world, uint32_t id);
     /* Is its connection with this number open?  For what clients hear of each other. */
     bool (*is_connected)(const struct world *world, uint32_t id, uint32_t number);
+    /* Returns the highest such number. Users above it have left for good. */
+    uint32_t (*count_members)(const struct world *world, uint32_t id);
     /* Reports deliveries of one of its chat messages that were missed, with an enum missed. */
     void (*on_missed)(struct world *world, uint32_t id, unsigned cause, int64_t count,
                       uint64_t sent_ns);

@@ -64,12 +64,17 @@ static void count_missed_deliveries(struct world *world, ref id)
     struct bus_message *record = bus_message_at(world, id);
     const uint64_t *bits = delivered_bits(world, id);
     uint32_t client = ws_client_of(world, record->audience);
-    record->missed_away = record->missed_other = 0;
+    record->missed_away = record->missed_other = record->withdrawn = 0;
     record->missed_other_cause =
         record->failure_cause != 0 ? record->failure_cause - 1 : MISSED_ELSEWHERE;
     for (uint32_t i = 0; record->undelivered != 0 && i < record->room.count; i++) {
         if ((bits[i / 64] >> i % 64 & 1) != 0)
             continue;
+        if (client != 0 &&
+            record->room.first + i > component_kind(world, client)->count_members(world, client)) {
+            record->withdrawn++;
+            continue;
+        }
         bool connected =
             client != 0 &&
             component_kind(world, client)->is_connected(world, client, record->room.first + i);
@@ -81,6 +86,8 @@ static void count_missed_deliveries(struct world *world, ref id)
          record->missed_other--)
         record->missed_away++;
     deliveries_posted(world, record->sender.client, -(int64_t)record->undelivered);
+    deliveries_missed(world, record->sender.client, MISSED_WITHDRAWN, record->withdrawn,
+                      record->sent_ns);
     deliveries_missed(world, record->sender.client, MISSED_AWAY, record->missed_away,
                       record->sent_ns);
     deliveries_missed(world, record->sender.client, (enum missed)record->missed_other_cause,
@@ -93,6 +100,8 @@ static void count_missed_deliveries(struct world *world, ref id)
 static void undo_missed_deliveries(struct world *world, const struct bus_message *record)
 {
     deliveries_posted(world, record->sender.client, record->undelivered);
+    deliveries_missed(world, record->sender.client, MISSED_WITHDRAWN, -(uint64_t)record->withdrawn,
+                      record->sent_ns);
     deliveries_missed(world, record->sender.client, MISSED_AWAY, -(uint64_t)record->missed_away,
                       record->sent_ns);
     deliveries_missed(world, record->sender.client, (enum missed)record->missed_other_cause,

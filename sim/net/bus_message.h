@@ -43,6 +43,7 @@ struct bus_message {
                                  message */
     uint32_t absent; /* Recipients without a connection when the first server wrote to the room. */
     uint32_t first_server;
+    uint32_t withdrawn;  /* Recipients who had left for good when the last copy ended. */
     uint32_t is_sharded; /* 1 if published with SPUBLISH */
 };
 

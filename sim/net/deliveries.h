@@ -25,7 +25,9 @@ enum missed {
     MISSED_BUS,       /* no bus took it */
     MISSED_BEHIND,    /* the bus cut its server off, which read too slowly */
     MISSED_RETURNED,  /* The route ended with `return NAME`, so it was only acknowledged. */
-    MISSED_CAUSES
+    MISSED_CAUSES,
+    /* The recipient has left for good, so the delivery is no longer expected, and is no miss. */
+    MISSED_WITHDRAWN = MISSED_CAUSES
 };
 
 struct delivery_sums {

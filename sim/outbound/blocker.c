@@ -73,3 +73,18 @@ struct failure_cause calls_find_blocker(const struct world *world, uint32_t id, 
         return pools_find_blocker(world, id, 0);
     return call_find_blocker(world, id, oldest);
 }
+
+uint32_t calls_find_unreachable_peer(const struct world *world, uint32_t id)
+{
+    for (uint32_t i = 1; i <= calls_of(world, id)->calls.used; i++) {
+        const struct outgoing_call *call = outgoing_call_at(world, id, i);
+        if (call->state == 0 || call->state == ATTEMPT_IN_POOL ||
+            call_has_flag(call, CALL_HEALTH | CALL_SUBSCRIBES))
+            continue;
+
+        const struct failure_cause cause = call_find_blocker(world, id, i);
+        if (cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION)
+            return cause.component;
+    }
+    return 0;
+}

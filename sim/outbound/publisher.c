@@ -11,6 +11,7 @@
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_reachability.h"
+#include "sim/net/failure_cause.h"
 #include "sim/rabbitmq/broker.h"
 
 #define BODY_BYTES 100u
@@ -412,13 +413,32 @@ uint64_t publishers_deadline(const struct world *world, const struct publishers 
     return deadline_ns;
 }
 
-uint32_t publishers_find_dead_broker(const struct world *world, const struct publishers *state)
+/* KafkaTemplate.send() returns once the record is buffered, unless its caller awaits the result. */
+static uint32_t publisher_find_dead_leader(const struct world *world, uint32_t id,
+                                           const struct publisher *publisher)
+{
+    const struct kafka_view *view = &publisher->producer.view;
+    for (uint32_t i = 1; i <= view_partitions(view); i++) {
+        const struct failure_cause cause =
+            failure_cause_of_peer(world, id, view_leader(world, view, i), REASON_NONE);
+        if (cause.reason != REASON_NONE)
+            return cause.component;
+    }
+    return 0;
+}
+
+uint32_t publishers_find_dead_broker(const struct world *world, uint32_t id,
+                                     const struct publishers *state)
 {
     for (uint32_t i = 0; i < state->publishers.count; i++) {
         const struct publisher *publisher = publisher_at(world, state, i);
         const uint32_t socket = publisher->connection.socket;
-        if (!publisher->is_kafka && publisher->is_open && !publisher->confirms_enabled &&
-            (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)))
+        if (publisher->is_kafka && publisher_find_dead_leader(world, id, publisher) != 0)
+            return publisher_find_dead_leader(world, id, publisher);
+        if (publisher->is_kafka || !publisher->is_open || publisher->confirms_enabled)
+            continue;
+        if (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket) ||
+            broker_blocks_publishers(world, publisher->connection.to))
             return publisher->connection.to;
     }
     return 0;

@@ -53,8 +53,9 @@ void publishers_on_socket(struct world *world, uint32_t id, struct publishers *s
                           uint32_t index, uint32_t socket, enum socket_event event);
 void publishers_poll(struct world *world, uint32_t id, struct publishers *state);
 uint64_t publishers_deadline(const struct world *world, const struct publishers *state);
-/* Returns a RabbitMQ node that is sent messages without confirms but receives none, or 0. */
-uint32_t publishers_find_dead_broker(const struct world *world, const struct publishers *state);
+/* Returns a broker that receives none of the messages that count as sent to it, or 0. */
+uint32_t publishers_find_dead_broker(const struct world *world, uint32_t id,
+                                     const struct publishers *state);
 /* Called when the process exits, which discards its buffered messages. */
 void publishers_on_exit(struct world *world, struct publishers *state);
 

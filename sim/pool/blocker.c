@@ -1,6 +1,7 @@
 /* Finds what a process's database calls are waiting for. */
 #include "sim/pool/blocker.h"
 
+#include "sim/net/tcp/tcp_reachability.h"
 #include "sim/pool/pool_state.h"
 
 static uint32_t pools_find_oldest_call(const struct world *world, uint32_t id)
@@ -55,4 +56,18 @@ struct failure_cause pools_find_blocker(const struct world *world, uint32_t id, 
     if (connection->state == POOL_CONN_HELD)
         return (struct failure_cause){0};
     return failure_cause_of_peer(world, id, connection->database, REASON_NO_RESPONSE);
+}
+
+bool pools_wait_on_dead_connection(const struct world *world, uint32_t id)
+{
+    for (uint32_t i = 1; i <= pools_of(world, id)->connections.used; i++) {
+        const struct pool_connection *connection = pool_connection_at(world, id, i);
+        if (connection->state == 0 || !connection->awaiting_response || connection->socket == 0)
+            continue;
+        if (tcp_is_half_open(world, connection->socket) &&
+            failure_cause_of_peer(world, id, connection->database, REASON_NONE).reason ==
+                REASON_NONE)
+            return true;
+    }
+    return false;
 }

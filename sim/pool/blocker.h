@@ -9,5 +9,8 @@
 struct failure_cause pools_find_blocker(const struct world *world, uint32_t id, uint32_t call);
 /* Returns why the pool has no connection to hand out. */
 struct failure_cause pool_explain_checkout(const struct world *world, uint32_t id, uint32_t pool);
+/* Returns whether a statement waits on a connection that the database's host or a firewall has
+ * forgotten. */
+bool pools_wait_on_dead_connection(const struct world *world, uint32_t id);
 
 #endif

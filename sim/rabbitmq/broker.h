@@ -263,6 +263,12 @@ static inline struct broker *broker_of(const struct world *world, uint32_t id)
     return component_state(world, id);
 }
 
+/* `id` may be any component, or one that has been removed. */
+static inline bool broker_blocks_publishers(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_RABBITMQ && broker_of(world, id)->alarms != 0;
+}
+
 static inline struct raft *raft_of(const struct world *world, uint32_t id)
 {
     return &broker_of(world, id)->raft;

@@ -34,7 +34,7 @@ uint32_t queue_find_dead_broker(const struct world *world, uint32_t id)
 {
     if (runs_of(world, id)->queue == 0)
         return 0;
-    return publishers_find_dead_broker(world, &publish_state_of(world, id)->publishers);
+    return publishers_find_dead_broker(world, id, &publish_state_of(world, id)->publishers);
 }
 
 static uint32_t table_of(const struct world *world, const struct route_step *step)

@@ -225,6 +225,7 @@ void drive_acted(void *user, uint64_t time_ns, const struct command *command)
         size_t offset = settings_offset(command);
         news->settings_at = offset < strlen(news->did) ? (uint8_t)offset : 0;
         text_add(&TEXT(news->verb), command_word(command, 0));
+        news->injects_fault = command_effect(command) == EFFECT_FAULT;
     }
 }
 

@@ -6,6 +6,7 @@
 #include "lab/world_edit/mitigation.h"
 #include "lab/world_edit/wiring.h"
 #include "lab/base/words/verb_words.h"
+#include "sim/sql/table.h"
 
 enum fault_group {
     GROUP_TRAFFIC,
@@ -81,6 +82,15 @@ static void plan_traffic_shape(struct plan *plan, const char *verb, const char *
         plan_line(plan, "%s %s%s", verb, name, arguments);
 }
 
+/* Without a name, a fault would strike the default table, which routes do not use. */
+static uint32_t find_declared_table(const struct world *world, uint32_t database)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_TABLE)) != 0;)
+        if (table_database(world, id) == database)
+            return id;
+    return 0;
+}
+
 static void plan_fault(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     struct plan *plan = &menu->plan;
@@ -92,8 +102,11 @@ static void plan_fault(struct model *model, struct menu *menu, const struct menu
     text_add(&TEXT(menu->button), tr(model->language, "Run", "실행"));
     if (!id || !fault_applies(world, id, verb))
         return;
+    struct text words = TEXT(arguments);
+    if (entry->takes_table && find_declared_table(world, id))
+        text_printf(&words, " %s", name_of(world, find_declared_table(world, id)));
     if (entry->arguments)
-        text_printf(&TEXT(arguments), " %s", entry->arguments);
+        text_printf(&words, " %s", entry->arguments);
     const char *host = name_of(world, component_at(world, id)->machine);
     if (verb->target == ACTS_ON_CLIENT)
         plan_traffic_shape(plan, verb->name, arguments, find_rate_client(world, id));

@@ -49,6 +49,7 @@ struct news {
     char did[48];        /* the command that did it, "" none */
     uint8_t settings_at; /* Where the command's KEY=VALUE words start in `did`; 0 if it has none. */
     char verb[24];       /* The first word of that command. */
+    bool injects_fault;  /* That command begins a fault, unlike `burn app-1 0%`. */
 };
 
 /* What is gone through in slow motion, after which the speed is x1 again (slow.h). */

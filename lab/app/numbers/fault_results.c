@@ -6,6 +6,8 @@
 
 #include "sim/engine/trace.h"
 
+#define LOAD_NOISE_RATE 100 /* Random arrivals vary a small load by less than this. */
+
 /* Index 0 is the state before the run, then come the samples, and `last` is the present. */
 struct run_samples {
     const struct look *snapshot;
@@ -60,6 +62,9 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
         first->is_down || first->is_underserving ||
         (first->offered && !first->values[STATUS_THROUGHPUT]) ||
         result->downtime_ns > (int64_t)(last->now_ns - first->now_ns + SECOND_NS / 2);
+    result->has_more_load = result->trace != TRACE_SPIKE && result->trace != TRACE_RUSH &&
+                            first->offered > 0 &&
+                            2 * last->offered > 3 * first->offered + LOAD_NOISE_RATE;
     result->unsent = last->requests.unsent - first->requests.unsent;
     for (uint32_t i = find_sample_index_before(samples, result->start_ns) + 1; i <= end; i++) {
         const struct system_status *sample = get_status_sample(samples, i);
@@ -87,6 +92,11 @@ static bool is_same_fault(const struct news *a, const struct news *b)
     return a->time_ns == b->time_ns && strcmp(a->did, b->did) == 0;
 }
 
+static bool is_fault_event(const struct news *event)
+{
+    return event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT;
+}
+
 static bool is_fix_time(const struct fix_times *fixes, uint64_t time_ns)
 {
     for (int i = 0; fixes && i < fixes->count; i++)
@@ -110,7 +120,7 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
     const struct news *latest = NULL;
     int count = 0;
     for (const struct news *fault = events; fault < events + event_count; fault++) {
-        if (!(trace_roles(fault->what) & TRACE_IS_FAULT) || fault->time_ns > snapshot->now_ns ||
+        if (!is_fault_event(fault) || fault->time_ns > snapshot->now_ns ||
             (fault->variant >= 0 && (uint32_t)fault->variant != variant))
             continue;
         /* The history of a variant may begin after the fault. */

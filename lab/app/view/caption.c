@@ -1,8 +1,7 @@
 /* A caption combines the recorded cause, its effect on the clients, and what else is broken. */
 #include "lab/app/view/caption.h"
 
-#include "lab/app/view/fact_text.h"
-#include "lab/app/view/problems.h"
+#include "lab/app/view/explanation.h"
 #include "lab/app/view/status_bar.h"
 #include "lab/session/snapshot/job_name.h"
 
@@ -95,35 +94,6 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     if ((uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
         return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
     return NULL;
-}
-
-/* A host with a single process goes by the name of that process. */
-static const char *busiest_name(struct frame_context *frame, unsigned side)
-{
-    const struct look *snapshot = frame->looks[side];
-    const struct part *busiest = look_part_id(snapshot, snapshot->status.busiest), *hosted = NULL;
-    int count = 0;
-    for (const struct part *component = snapshot->parts;
-         busiest && component < snapshot->parts + snapshot->part_count; component++)
-        if (component != busiest && component->machine == busiest->id)
-            hosted = component, count++;
-    if (!busiest || snapshot->status.hidden[STATUS_CAPACITY])
-        return NULL;
-    return problems_name_component(frame, side, count == 1 ? hosted : busiest);
-}
-
-const char *caption_describe_saturation(struct frame_context *frame, unsigned side)
-{
-    const struct system_status *status = &frame->looks[side]->status;
-    const char *name = busiest_name(frame, side);
-    if (!name || status->values[STATUS_CAPACITY] < 98 ||
-        status_second_ago(frame->looks[side])->values[STATUS_CAPACITY] < 90)
-        return NULL;
-    name = problems_capitalize(frame, name);
-    if (status->resource == RESOURCE_PORTS && status->failing)
-        return SAY("%s has run out of ports.", "%s의 포트가 고갈됐습니다.", name);
-    return SAY("%s has saturated its %s.", "%s의 %s 사용률이 한계에 도달했습니다.", name,
-               resource_label(status->resource, status->peer_kind, frame->model->language));
 }
 
 static const char *describe_loss(struct frame_context *frame, unsigned side)
@@ -290,21 +260,35 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
     return caption_describe_health(frame, snapshot, is_chat ? CAPTION_MESSAGES : CAPTION_REQUESTS);
 }
 
-/* Other clients, or a server's other connections, may already use the new master. */
-static const char *caption_describe_missed_failover(struct frame_context *frame, unsigned side,
-                                                    const struct part *client,
-                                                    const struct part *store)
+/* Returns the client with the highest p99 latency if that is above the goal, or NULL. */
+static const struct part *caption_find_slow_client(const struct look *snapshot)
 {
-    const struct look *snapshot = frame->looks[side];
-    if (client->to == store->id)
-        return SAY("%s has not switched over.", "%s는 아직 접속 대상을 바꾸지 않았습니다.",
-                   problems_capitalize(frame, problems_name_component(frame, side, client)));
+    const struct part *slowest = NULL;
+    int64_t max_ns = (int64_t)STATUS_DEFAULT_GOAL_NS - 1;
+    for (uint32_t i = 0; i < snapshot->part_count && !caption_hides_service(&snapshot->status);
+         i++) {
+        const struct part *client = &snapshot->parts[i];
+        const int64_t latency_ns = look_number(snapshot, client, "last_latency_p99");
+        if (client->kind == KIND_CLIENT && latency_ns > max_ns) {
+            slowest = client;
+            max_ns = latency_ns;
+        }
+    }
+    return slowest;
+}
 
-    for (uint32_t i = 0; store->kind == KIND_STORE && i < snapshot->part_count; i++)
-        if (look_number(snapshot, &snapshot->parts[i], "bus_down"))
-            return TR("Not every subscription has moved to the new master.",
-                      "아직 새 마스터로 옮기지 못한 구독이 있습니다.");
-    return TR("The app has not switched over.", "앱은 아직 접속 대상을 바꾸지 않았습니다.");
+/* A vague cause goes last, because any broken component says more. */
+static const char *caption_list_broken(struct frame_context *frame,
+                                       const struct explanation *explanation, int columns)
+{
+    const char *line = "";
+    for (int i = 0; i < explanation->count && !explanation->is_vague; i++)
+        caption_append(frame, &line, columns, explanation->sentences[i]);
+    for (int i = 0; i < explanation->others.count; i++)
+        caption_append(frame, &line, columns, explanation->others.sentences[i]);
+    if (explanation->is_vague)
+        caption_append(frame, &line, columns, explanation->sentences[0]);
+    return line;
 }
 
 /* The first line says what is broken, starting with the cause, and the second what that costs. */
@@ -313,41 +297,16 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
 {
     const struct look *snapshot = frame->looks[side];
     const struct part *client = caption_find_affected_client(snapshot);
-    const char *broken = "", *effect = "";
-    struct described_cause cause = {0};
+    const char *effect = "";
     if (client) {
-        cause = fact_text_choose_cause(frame, side, client->facts.failure, client->facts.blocker);
         effect = caption_list_affected(frame, snapshot, columns);
     } else {
         caption_append(frame, &effect, columns, caption_describe_unaffected(frame, snapshot));
+        client = caption_find_slow_client(snapshot);
     }
 
-    /* Threads and pools also fill up behind a dead dependency, which must then come first. */
-    const char *saturation = caption_describe_saturation(frame, side);
-    const bool may_lead = saturation && !problems_list(frame, side).has_stopped_dependency;
-    const bool is_slow =
-        (uint64_t)snapshot->status.values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS;
-    if ((client || is_slow) && may_lead && (!cause.sentence || fact_text_is_mere_delay(cause)))
-        cause = (struct described_cause){.sentence = saturation};
-    else if (cause.reason == REASON_POOL && fact_text_is_mere_delay(cause))
-        cause.sentence = TR("Requests queue up faster than they are served.",
-                            "요청이 처리되는 속도보다 빠르게 쌓이고 있습니다.");
-    if (cause.reason != REASON_CLOSED)
-        caption_append(frame, &broken, columns, cause.sentence);
-    if (client && cause.component && client->facts.service >= SERVICE_STALLED &&
-        problems_has_successor(frame, side, cause.component))
-        caption_append(frame, &broken, columns,
-                       caption_describe_missed_failover(frame, side, client, cause.component));
-
-    const struct problems problems =
-        problems_list_others(frame, side, cause.component, cause.reason);
-    for (int i = 0; i < problems.count; i++)
-        caption_append(frame, &broken, columns, problems.sentences[i]);
-    if (cause.reason == REASON_CLOSED) /* A balancer closes connections when its server fails. */
-        caption_append(frame, &broken, columns, cause.sentence);
-    if (!*broken)
-        caption_append(frame, &broken, columns, saturation);
-
+    const struct explanation explanation = explanation_make(frame, side, client);
+    const char *broken = caption_list_broken(frame, &explanation, columns);
     struct system_caption caption = {broken, effect};
     if (!*broken)
         caption = (struct system_caption){effect, ""};

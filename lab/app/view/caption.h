@@ -36,7 +36,5 @@ const char *caption_describe_stranded(struct frame_context *frame, int64_t count
 /* Describes a system for which caption_describe_impact has found nothing. */
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);
-/* Returns NULL unless a resource has been saturated for a second, which excludes short bursts. */
-const char *caption_describe_saturation(struct frame_context *frame, unsigned side);
 
 #endif

@@ -87,6 +87,9 @@ static struct described_cause fact_text_word_cause(struct frame_context *frame, 
     const char *format = fact_reason_formats[cause.reason].in[language];
     if (cause.reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
         format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
+    else if (cause.reason == REASON_POOL && part_is_user(component) && !frame->exploring)
+        format = tr(language, "Requests queue for the connections of %s.",
+                    "%s의 커넥션이 모자라 요청이 대기합니다.");
     else if (cause.reason == REASON_THREADS)
         format = fact_text_choose_thread_format(frame->looks[side], component, language);
     else
@@ -96,12 +99,6 @@ static struct described_cause fact_text_word_cause(struct frame_context *frame, 
     const char *sentence =
         frame_context_print(frame, format, problems_name_component(frame, side, component));
     return (struct described_cause){problems_capitalize(frame, sentence), cause.reason, component};
-}
-
-struct described_cause fact_text_describe_cause(struct frame_context *frame, unsigned side)
-{
-    const struct request_facts *facts = &frame->looks[side]->status.requests;
-    return fact_text_choose_cause(frame, side, facts->failure, facts->blocker);
 }
 
 struct described_cause fact_text_choose_cause(struct frame_context *frame, unsigned side,
@@ -121,12 +118,6 @@ struct described_cause fact_text_choose_cause(struct frame_context *frame, unsig
     if (failure.sentence && (!blocker.sentence || blocker.reason == REASON_NO_RESPONSE))
         return failure;
     return blocker;
-}
-
-bool fact_text_is_mere_delay(struct described_cause cause)
-{
-    return cause.reason == REASON_NO_RESPONSE ||
-           (cause.reason == REASON_POOL && part_is_user(cause.component));
 }
 
 const char *fact_text_format_downtime(struct frame_context *frame, int64_t downtime_ns)

@@ -26,6 +26,34 @@ static bool coincides_with(const struct model *model, const struct news *record,
     return false;
 }
 
+/* Counts the links of `host` that were cut or restored together with that of `record`. */
+static int count_link_events(const struct model *model, const struct news *record, const char *host)
+{
+    int count = 0;
+    if (record->what != TRACE_CUT && record->what != TRACE_HEALED)
+        return 0;
+
+    for (const struct news *other = model->news; other < model->news + model->news_count; other++)
+        count += other->time_ns == record->time_ns && other->what == record->what &&
+                 other->variant == record->variant && strcmp(other->who, host) == 0;
+    return count;
+}
+
+/* An isolation cuts both directions of every link of a host. Its peers would seem to be cut off
+ * themselves, so only the host's own events are listed. */
+static bool is_peer_of_isolated_host(const struct model *model, const struct news *record)
+{
+    return count_link_events(model, record, record->whom) >
+           ui_max(1, count_link_events(model, record, record->who));
+}
+
+static const char *describe_isolation(const struct news *record, enum language language)
+{
+    if (record->what == TRACE_CUT)
+        return tr(language, "cut off from other hosts", "다른 호스트와 네트워크 단절");
+    return tr(language, "links to other hosts restored", "다른 호스트와 네트워크 복구");
+}
+
 /* Events that would reveal the answer to an unanswered question are hidden. */
 static bool is_visible(const struct frame_context *frame, const struct news *record)
 {
@@ -42,11 +70,13 @@ static const struct news *duplicate_of(const struct frame_context *frame, uint32
 {
     const struct model *model = frame->model;
     const struct news *record = &model->news[index];
+    const bool is_link_event = record->what == TRACE_CUT || record->what == TRACE_HEALED;
     for (int i = (int)index + step;
          i >= 0 && i < (int)model->news_count && model->news[i].time_ns == record->time_ns;
          i += step)
         if (model->news[i].what == record->what && strcmp(model->news[i].who, record->who) == 0 &&
-            strcmp(model->news[i].whom, record->whom) == 0 && is_visible(frame, &model->news[i]))
+            (is_link_event || strcmp(model->news[i].whom, record->whom) == 0) &&
+            is_visible(frame, &model->news[i]))
             return &model->news[i];
     return NULL;
 }
@@ -77,9 +107,8 @@ static struct live_event event_of(struct frame_context *frame, uint32_t index)
     char description[160];
     struct text text = TEXT(description);
     drive_news_add(&text, frame->model, record, record->whom);
-    /* A partition logs a cut for each peer, which would otherwise seem to be cut off itself. */
-    if (record->what == TRACE_CUT || record->what == TRACE_HEALED)
-        text_printf(&text, " (%s)", record->whom);
+    if (count_link_events(frame->model, record, record->who) > 1)
+        text_add(&TEXT_CLEARED(description), describe_isolation(record, frame->model->language));
     if (record->what == TRACE_STARTED && coincides_with(frame->model, record, TRACE_REMOVED))
         text_printf(
             &TEXT(description), "%s",
@@ -209,7 +238,7 @@ static int list_events(struct frame_context *frame, struct live_event *events, i
                           record->what != TRACE_REFUSED_START &&
                           event_style_of(record) != STYLE_BAD;
         if (folded[i] || (brief && is_startup) || !is_visible(frame, record) ||
-            duplicate_of(frame, i, 1))
+            duplicate_of(frame, i, 1) || is_peer_of_isolated_host(model, record))
             continue;
         struct live_event event = event_of(frame, i);
         int repeats = brief ? fold_repeats(frame, i, folded) : 0;

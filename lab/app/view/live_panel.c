@@ -83,7 +83,7 @@ static struct panel_window choose_live_window(const struct frame_context *frame)
 static void add_command_event(struct panel *panel, const struct news *event)
 {
     const struct verb_words *words = event->settings_at ? NULL : verb_event_words(event->verb);
-    bool is_fault = trace_roles(event->what) & TRACE_IS_FAULT;
+    bool is_fault = event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT;
     if (words && words->arguments && !is_fault) /* A command such as `burn 0%` ends its fault. */
         words = NULL;
     panel_add_event(panel, event->time_ns, is_fault ? PANEL_FAULT : PANEL_CHANGE,

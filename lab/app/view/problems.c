@@ -7,10 +7,10 @@
 #include "lab/app/view/picture.h"
 #include "lab/base/words/words.h"
 #include "lab/session/snapshot/job_name.h"
+#include "lab/session/snapshot/root_cause.h"
 #include "sim/net/sql.h"
 
 #define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
-#define PROBLEM_BUSY_DISK     (95 * (int64_t)PERCENT_ONE)
 #define PROBLEM_MAX_NAMES     3
 #define PROBLEM_MIN_BACKLOG   20
 
@@ -454,6 +454,50 @@ static int64_t count_waiting_messages(const struct problem_survey *survey,
     return look_number(survey->snapshot, component, "inbound_queued");
 }
 
+static const char *describe_backlog(const struct problem_survey *survey)
+{
+    return PROBLEM_WORD("Messages are waiting to be processed.",
+                        "처리되지 않은 메시지가 밀려 있습니다.");
+}
+
+/* RabbitMQ gives no other consumer the messages that it has delivered, until it notices the loss.
+ */
+static void survey_consumers(struct problem_survey *survey)
+{
+    const struct look *snapshot = survey->snapshot;
+    int64_t stuck = 0;
+    bool has_backlog = false;
+    for (uint32_t i = 0; i < snapshot->part_count && !survey->frame->exploring; i++) {
+        stuck += snapshot->parts[i].impairments.stuck_messages;
+        has_backlog |= root_cause_has_backlog(snapshot, &snapshot->parts[i]);
+    }
+
+    if (stuck > 1)
+        add_problem_sentence(survey, PROBLEM_TEXT("%s unacked messages are stuck.",
+                                                  "메시지 %s건이 ack 없이 묶여 있습니다.",
+                                                  frame_context_count(survey->frame, stuck)));
+    else if (has_backlog)
+        add_problem_sentence(survey, describe_backlog(survey));
+}
+
+/* A saturated resource is no problem until it is the cause of a symptom. */
+static void survey_impairments(struct problem_survey *survey)
+{
+    const struct look *snapshot = survey->snapshot;
+    for (enum impairment impairment = 0; !impairment_is_saturation(impairment); impairment++) {
+        uint32_t listed_host = 0;
+        for (const struct part *process = snapshot->parts;
+             process < snapshot->parts + snapshot->part_count; process++) {
+            if (!(process->impairments.present & IMPAIRMENT_BIT(impairment)) ||
+                process->machine == listed_host || impairment == IMPAIRMENT_STANDBY_WAIT)
+                continue;
+            listed_host = process->machine;
+            add_problem_sentence(survey, problems_describe_impairment(survey->frame, survey->side,
+                                                                      process, impairment));
+        }
+    }
+}
+
 /* Returns NULL if the component works at its usual speed. */
 static const char *describe_degradation(const struct problem_survey *survey,
                                         const struct part *component)
@@ -475,22 +519,9 @@ static const char *describe_degradation(const struct problem_survey *survey,
     if (fsync_ns >= PROBLEM_SLOW_FSYNC_NS)
         return PROBLEM_TEXT("The disk is slow (fsync: %s).", "디스크가 느립니다(fsync %s).",
                             frame_context_value(frame, UNIT_DURATION, (int64_t)fsync_ns));
-    /* Group commit also keeps a healthy disk busy, so this needs a symptom. */
-    if (!frame->exploring && sql_is_database(component->kind) && snapshot->status.is_underserving &&
-        look_number(snapshot, host, "disk_busy") >= PROBLEM_BUSY_DISK)
-        return PROBLEM_TEXT("The disk of %s is saturated.", "%s의 디스크가 포화 상태입니다.",
-                            name_in_picture(survey, component));
-    int64_t blocked = look_number(snapshot, component, "waiting");
-    if (!frame->exploring && sql_is_database(component->kind) && blocked > 1)
-        return PROBLEM_TEXT("%s sessions are waiting for a lock.",
-                            "세션 %s개가 락을 기다리고 있습니다.",
-                            frame_context_count(frame, blocked));
-    /* A backlog of less than a second's work is normal. */
-    if (!frame->exploring &&
-        look_number(snapshot, component, component->kind == KIND_RABBITMQ ? "ready" : "backlog") >
-            PROBLEM_MIN_BACKLOG + snapshot->status.offered)
-        return PROBLEM_WORD("Messages are waiting to be processed.",
-                            "처리되지 않은 메시지가 밀려 있습니다.");
+    if (!frame->exploring && component->kind == KIND_RABBITMQ &&
+        look_number(snapshot, component, "ready") > PROBLEM_MIN_BACKLOG + snapshot->status.offered)
+        return describe_backlog(survey);
     int64_t backlog = count_waiting_messages(survey, component);
     if (backlog <= PROBLEM_MIN_BACKLOG || backlog <= look_number(snapshot, component, "due"))
         return NULL;
@@ -503,11 +534,6 @@ static const char *describe_degradation(const struct problem_survey *survey,
                         frame_context_count(frame, backlog));
 }
 
-struct problems problems_list(struct frame_context *frame, unsigned side)
-{
-    return problems_list_others(frame, side, NULL, REASON_NONE);
-}
-
 struct problems problems_list_others(struct frame_context *frame, unsigned side,
                                      const struct part *culprit, enum failure_reason reason)
 {
@@ -515,7 +541,6 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     struct problem_survey survey = {frame, side, .snapshot = snapshot, .culprit = culprit};
     survey.problems.has_stopped_process = reason == REASON_UNAVAILABLE;
     survey_processes(&survey, IMPORTANCE_CALLED);
-    survey.problems.has_stopped_dependency = survey.problems.count != 0;
     survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
     survey_split_brain(&survey);
     if (reason != REASON_PARTITION)
@@ -524,6 +549,8 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);
     survey.problems.spare_end = survey.problems.count;
+    survey_consumers(&survey);
+    survey_impairments(&survey);
 
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];

@@ -10,19 +10,19 @@
 struct problems {
     const char *sentences[PROBLEMS_MAX];
     int count;
-    int first_spare, spare_end;  /* This range is about processes that carry no requests. */
-    bool has_stopped_process;    /* A process is down, frozen or not ready yet. */
-    bool has_stopped_dependency; /* The same for a process that others still call. */
+    int first_spare, spare_end; /* This range is about processes that carry no requests. */
+    bool has_stopped_process;   /* A process is down, frozen or not ready yet. */
 };
 
-struct problems problems_list(struct frame_context *frame, unsigned side);
-/* The same without the problem that a sentence about this cause states. `culprit` may be NULL. */
+/* Leaves out the problem that a sentence about this cause states. `culprit` may be NULL. */
 struct problems problems_list_others(struct frame_context *frame, unsigned side,
                                      const struct part *culprit, enum failure_reason reason);
 /* Describes a process that is not ready, together with those of its kind that are in the same
  * state. Returns NULL if it is ready. */
 const char *problems_describe_process(struct frame_context *frame, unsigned side,
                                       const struct part *component);
+const char *problems_describe_impairment(struct frame_context *frame, unsigned side,
+                                         const struct part *process, enum impairment impairment);
 /* Returns whether a store that is ready was promoted in place of this one. */
 bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store);
 /* Returns a name such as "chat-1", "Redis" or "the old master". */

@@ -16,6 +16,7 @@ struct verb_words {
     struct words menu; /* Its name in that menu, if the label does not fit there. */
     struct words summary;
     const char *arguments;
+    bool takes_table; /* The menu names the table that the app uses. */
 };
 
 extern const struct verb_words verb_words[]; /* The last row has a NULL verb. */

@@ -1,50 +1,17 @@
 /* Words the captions of the design screen. A cause is always one that the run has recorded. */
 #include "lab/app/clock/drive.h"
-#include "lab/app/view/fact_text.h"
+#include "lab/app/view/explanation.h"
 #include "lab/modes/brief/state.h"
 
 #define CAPTION_TEXT_BYTES 1024
-#define CAPTION_SLOW_NS    SECOND_NS
-
-/* A chat's failed requests are only handshakes, so its users and messages say more. */
-static const char *design_describe_chat(struct frame_context *frame, const struct part *users)
-{
-    const struct look *snapshot = frame->looks[0];
-    const struct system_status *status = &snapshot->status;
-    const enum language language = frame->model->language;
-    const int64_t connecting = look_number(snapshot, users, "connecting");
-
-    if (status->requests.stranded)
-        return caption_describe_stranded(frame, status->requests.stranded);
-    if (connecting)
-        return frame_context_print(
-            frame,
-            tr(language, "Users who are trying to connect: %s", "접속을 시도 중인 사용자: %s명"),
-            frame_context_count(frame, connecting));
-    if (status->response > STATUS_RESPONDING)
-        return tr(language, "No message is being delivered.", "메시지가 전달되지 않고 있습니다.");
-    if (status->response == STATUS_RESPONDING &&
-        status->values[STATUS_LATENCY] > (int64_t)CAPTION_SLOW_NS)
-        return tr(language, "Messages are arriving late.", "메시지가 늦게 도착하고 있습니다.");
-    if (status->is_underserving)
-        return tr(language, "Some messages are late or undelivered.",
-                  "일부 메시지가 늦거나 전달되지 않고 있습니다.");
-    if (status->response == STATUS_RESPONDING)
-        return caption_describe_health(frame, snapshot, CAPTION_MESSAGES);
-    return tr(language, "The chat is quiet.", "오가는 메시지가 없습니다.");
-}
+#define CAPTION_COLUMNS    76
 
 static const char *design_describe_system(struct frame_context *frame)
 {
-    const struct look *snapshot = frame->looks[0];
-    if (snapshot->crowd.client && !snapshot->crowd.is_location)
-        return design_describe_chat(frame, look_part_id(snapshot, snapshot->crowd.client));
-
-    const char *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
-    if (!impact)
-        return caption_describe_health(frame, snapshot, CAPTION_REQUESTS);
-    const char *cause = fact_text_describe_cause(frame, 0).sentence;
-    return frame_context_print(frame, "%s %s", impact, cause ? cause : "");
+    const struct system_caption caption = caption_of_system(frame, 0, CAPTION_COLUMNS, false);
+    if (!caption.detail[0])
+        return caption.headline;
+    return frame_context_print(frame, "%s %s", caption.headline, caption.detail);
 }
 
 static const char *design_describe_hint(struct frame_context *frame)
@@ -144,7 +111,8 @@ static const char *design_qualify_verdict(struct frame_context *frame)
                                    test->level);
 
     /* A `miss` text has to suit every design, whereas this cause belongs to the present one. */
-    const char *cause = fact_text_describe_cause(frame, 0).sentence;
+    const struct part *client = caption_find_affected_client(frame->looks[0]);
+    const char *cause = explanation_make(frame, 0, client).sentences[0];
     if (cause && !design->brief->levels && !test->passed &&
         frame->looks[0]->now_ns >= attempt_get_stop_ns(design))
         return cause;

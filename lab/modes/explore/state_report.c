@@ -1,8 +1,7 @@
 /* Selects the sentences of a generated caption. See state_report.h. */
 #include "lab/modes/explore/state_report.h"
 
-#include "lab/app/view/fact_text.h"
-#include "lab/app/view/problems.h"
+#include "lab/app/view/explanation.h"
 #include "lab/modes/explore/live/charts.h"
 #include "lab/tui/ui/text.h"
 
@@ -129,9 +128,8 @@ enum report_slot {
     REPORT_SLOTS
 };
 
-static struct described_cause report_clients(const char *slots[REPORT_SLOTS],
-                                             struct frame_context *frame,
-                                             const struct explore *explore)
+static struct explanation report_clients(const char *slots[REPORT_SLOTS],
+                                         struct frame_context *frame, const struct explore *explore)
 {
     const struct live_row *row = explore->player.rows[0];
     enum language language = frame->model->language;
@@ -139,25 +137,22 @@ static struct described_cause report_clients(const char *slots[REPORT_SLOTS],
     if (has_just_resumed(row) && !offline) {
         slots[SLOT_IMPACT] =
             tr(language, "The service has just resumed.", "방금 응답이 재개됐습니다.");
-        return (struct described_cause){0};
+        return explanation_make(frame, 0, NULL);
     }
 
     const char *shortage = offline ? offline : describe_shortage(frame, row);
     slots[SLOT_IMPACT] = shortage ? shortage : describe_slowness(explore, language);
     if (!slots[SLOT_IMPACT])
-        return (struct described_cause){0};
+        return explanation_make(frame, 0, NULL);
 
-    const struct described_cause cause = fact_text_describe_cause(frame, 0);
-    if (!fact_text_is_mere_delay(cause) || row->latest.is_down || row->latest.is_failing)
-        slots[SLOT_CAUSE] = cause.sentence;
-    if (fact_text_is_mere_delay(cause) && caption_describe_saturation(frame, 0))
-        slots[SLOT_CAUSE] = caption_describe_saturation(frame, 0);
-    if (row->latest.is_down &&
-        (cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION) &&
-        problems_has_successor(frame, 0, cause.component))
-        slots[SLOT_CAUSE_DETAIL] = tr(language, "The app has not switched over.",
-                                      "앱은 아직 접속 대상을 바꾸지 않았습니다.");
-    return cause;
+    const struct part *client = caption_find_affected_client(frame->looks[0]);
+    const struct explanation explanation =
+        explanation_make(frame, 0, client ? client : look_user(frame->looks[0]));
+    if (!explanation.is_vague || row->latest.is_down || row->latest.is_failing) {
+        slots[SLOT_CAUSE] = explanation.sentences[0];
+        slots[SLOT_CAUSE_DETAIL] = explanation.sentences[1];
+    }
+    return explanation;
 }
 
 static const char *describe_unharmed_service(struct frame_context *frame,
@@ -254,13 +249,13 @@ bool explore_report_state(struct explore_caption *caption, const struct model *m
         return false;
 
     const struct live_row *row = explore->player.rows[0];
-    const struct described_cause cause = report_clients(slots, &frame, explore);
-    const struct problems problems = problems_list_others(&frame, 0, cause.component, cause.reason);
-    report_problems(slots, &problems,
+    const struct explanation explanation = report_clients(slots, &frame, explore);
+    report_problems(slots, &explanation.others,
                     slots[SLOT_IMPACT] && !has_just_resumed(row) &&
-                        (!slots[SLOT_CAUSE] || fact_text_is_mere_delay(cause)));
+                        (!slots[SLOT_CAUSE] || explanation.is_vague));
     if (!slots[SLOT_IMPACT])
-        slots[SLOT_HEALTH] = describe_unharmed_service(&frame, &row->shown, problems.count != 0);
+        slots[SLOT_HEALTH] =
+            describe_unharmed_service(&frame, &row->shown, explanation.others.count != 0);
     report_totals(slots, &frame, row);
     if (explore->player.row_count > 1)
         slots[SLOT_CHANCE] = describe_chance(frame.looks[0], model->language);

@@ -131,7 +131,8 @@ struct fault_report format_fault_report(struct frame_context *frame, int columns
     /* After a single fault, the cards already show its losses and failures. */
     const char *harm = count > 1 ? format_harm_clause(frame, results) : NULL;
     const char *downtime = format_downtime_clause(frame, results, count > 1 ? &results[1] : NULL);
-    if (!harm && !downtime) /* The row stays, so that the diagram does not jump. */
+    if ((!harm && !downtime) ||
+        results[0].has_more_load) /* The row stays, so that the diagram does not jump. */
         return (struct fault_report){.lines = {""}, .exists = true};
 
     const char *period = name_fault_period(frame, results);

@@ -330,6 +330,14 @@ static void add_first_metrics(const struct map_box *box)
     }
 }
 
+static void add_stuck_messages(const struct map_box *box)
+{
+    const uint32_t count = box->component->impairments.stuck_messages;
+    if (count)
+        map_add_line(box, STYLE_WARN, frame_context_count(box->frame, count),
+                     tr(box->language, "# unacked", "ack 대기 #건"), NULL);
+}
+
 static void add_running_facts(const struct map_box *box, const struct needs *dependencies)
 {
     const struct part *component = box->component,
@@ -358,6 +366,7 @@ static void add_running_facts(const struct map_box *box, const struct needs *dep
                                              : tr(box->language, "no %s", "%s ×"),
                                          UI_FIT(ui_max(5, ui_width(missing->name)),
                                                 map_name_of(box, missing), missing->name)));
+    add_stuck_messages(box);
     add_limited_calls(box);
     map_add_metric_lines(box, true);
     if (component->kind == KIND_CLIENT)
@@ -390,6 +399,7 @@ static void add_stopped_facts(const struct map_box *box)
                                                         : tr(box->language, "down %s", "%s째 다운"),
                                      time),
                  time);
+    add_stuck_messages(box);
     if (number_of(box, "restart_wait"))
         map_add_line(box, STYLE_MUTED, NULL, tr(box->language, "restart pending", "재시작 대기"),
                      NULL);

@@ -271,6 +271,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     look_processes_take(&look->processes, world);
     status_take_visiting(&look->status, world, &look->tracks.status,
                          &(struct status_visitor){take_resource, look});
+    impairments_take(look, world);
     if (hidden)
         status_hide(&look->status, world, hidden, user);
 }

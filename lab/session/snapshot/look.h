@@ -9,6 +9,7 @@
 #include "lab/session/snapshot/fan_out.h"
 #include "lab/session/snapshot/processes.h"
 #include "lab/session/snapshot/hash_ring.h"
+#include "lab/session/snapshot/impairments.h"
 #include "lab/session/snapshot/generated_ids.h"
 #include "lab/session/snapshot/shards.h"
 #include "lab/session/snapshot/waits.h"
@@ -69,6 +70,7 @@ struct part {
     /* The slots of a Redis Cluster master.  The count is 0 unless they are a single range. */
     uint16_t first_slot, slot_count;
     struct client_facts facts; /* Only a client has them. */
+    struct impairments impairments;
 };
 
 /* A call from one part to another, or data to its copy; also when nothing can arrive now. */

@@ -258,14 +258,17 @@ static void reader_missing(struct world *world, uint32_t id, uint32_t job)
         return;
     uint32_t client = ws_client_of(
         world, post != NULL ? post->audience : audience_at(world, v, j->audience)->client);
-    bool elsewhere =
-        client != 0 &&
-        component_kind(world, client)->is_connected(world, client, j->room.first + j->at);
+    const uint32_t member = j->room.first + j->at;
+    enum missed why = MISSED_AWAY;
+    if (client != 0 && member > component_kind(world, client)->count_members(world, client))
+        why = MISSED_WITHDRAWN;
+    else if (client != 0 && component_kind(world, client)->is_connected(world, client, member))
+        why = MISSED_ELSEWHERE;
+
     if (post != NULL) /* The post counts its missed deliveries when its last copy ends. */
-        post->absent += !elsewhere;
+        post->absent += why == MISSED_AWAY;
     else
-        deliveries_missed(world, j->who.client, elsewhere ? MISSED_ELSEWHERE : MISSED_AWAY, 1,
-                          j->sent_ns);
+        deliveries_missed(world, j->who.client, why, 1, j->sent_ns);
 }
 
 void fanout_write(struct world *world, uint32_t id, uint32_t job)

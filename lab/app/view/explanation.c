@@ -1,0 +1,175 @@
+/* Words the root causes of a symptom, and their consequence. See explanation.h. */
+#include "lab/app/view/explanation.h"
+
+#include <string.h>
+
+#define EXPLANATION_TEXT(en, ko, ...)                                                              \
+    frame_context_print(frame, tr(frame->model->language, en, ko), __VA_ARGS__)
+
+/* The Korean particles suit any name. A reason without a row adds nothing to its root cause. */
+static const struct words explanation_consequences[FAILURE_REASONS] = {
+    [REASON_REJECTED] = {{"As a result, %s rejects requests.",
+                          "그 결과 %s에서 요청을 거절합니다."}},
+    [REASON_BREAKER] = {{"As a result, %s's circuit breaker is open.",
+                         "그 결과 %s의 서킷 브레이커가 열렸습니다."}},
+    [REASON_NO_BACKEND] = {{"As a result, %s's health checks fail.",
+                            "그 결과 %s의 헬스 체크가 실패합니다."}},
+    [REASON_CANNOT_PERSIST] = {{"As a result, %s refuses writes.",
+                                "그 결과 %s에서 쓰기를 거절합니다."}},
+    [REASON_THREADS] = {{"As a result, %s has no free thread.",
+                         "그 결과 %s의 스레드가 고갈됐습니다."}},
+    [REASON_POOL] = {{"As a result, %s's pool is exhausted.",
+                      "그 결과 %s의 커넥션 풀이 고갈됐습니다."}},
+    [REASON_CONNECTION_LIMIT] = {{"As a result, %s is at its connection limit.",
+                                  "그 결과 %s의 커넥션 수가 한도에 도달했습니다."}}};
+
+static bool explanation_contains(const struct explanation *explanation, const char *sentence)
+{
+    for (int i = 0; i < explanation->count; i++)
+        if (strcmp(explanation->sentences[i], sentence) == 0)
+            return true;
+    return false;
+}
+
+/* Processes in the same state share one sentence, which must appear only once. */
+static void explanation_add(struct explanation *explanation, const char *sentence)
+{
+    if (sentence && !explanation_contains(explanation, sentence) &&
+        explanation->count < EXPLANATION_MAX_SENTENCES)
+        explanation->sentences[explanation->count++] = sentence;
+}
+
+/* Other clients, or a server's other connections, may already use the new master. */
+static const char *explanation_describe_missed_failover(struct frame_context *frame, unsigned side,
+                                                        const struct part *client,
+                                                        const struct part *store)
+{
+    const struct look *snapshot = frame->looks[side];
+    const enum language language = frame->model->language;
+    if (client->facts.service < SERVICE_STALLED || !problems_has_successor(frame, side, store))
+        return NULL;
+    if (client->to == store->id && !frame->exploring)
+        return EXPLANATION_TEXT(
+            "%s has not switched over.", "%s는 아직 접속 대상을 바꾸지 않았습니다.",
+            problems_capitalize(frame, problems_name_component(frame, side, client)));
+
+    for (uint32_t i = 0; store->kind == KIND_STORE && i < snapshot->part_count; i++)
+        if (look_number(snapshot, &snapshot->parts[i], "bus_down"))
+            return tr(language, "Not every subscription has moved to the new master.",
+                      "아직 새 마스터로 옮기지 못한 구독이 있습니다.");
+    return tr(language, "The app has not switched over.",
+              "앱은 아직 접속 대상을 바꾸지 않았습니다.");
+}
+
+/* Returns the first cause that is a stopped or unreachable process, or else the recorded one. */
+static struct described_cause explanation_add_roots(struct explanation *explanation,
+                                                    struct frame_context *frame, unsigned side,
+                                                    const struct root_causes *roots)
+{
+    struct described_cause culprit = {0};
+    for (const struct root_cause *root = roots->list; root < roots->list + roots->count; root++) {
+        if (root->reason == REASON_NONE) {
+            explanation_add(explanation, problems_describe_impairment(frame, side, root->component,
+                                                                      root->impairment));
+            continue;
+        }
+
+        const struct described_cause cause = fact_text_choose_cause(
+            frame, side, (struct failure_cause){root->reason, root->component->id},
+            (struct failure_cause){0});
+        explanation_add(explanation, cause.sentence);
+        if (!culprit.sentence)
+            culprit = cause;
+    }
+    return culprit;
+}
+
+static void explanation_add_consequence(struct explanation *explanation,
+                                        struct frame_context *frame, unsigned side,
+                                        struct described_cause recorded)
+{
+    const char *format = explanation_consequences[recorded.reason].in[frame->model->language];
+    if (!recorded.sentence || !root_cause_is_downstream(recorded.reason))
+        return;
+
+    if (explanation->count == 0) {
+        explanation_add(explanation, recorded.sentence);
+        explanation->is_vague = recorded.reason == REASON_NO_RESPONSE ||
+                                recorded.reason == REASON_CLOSED ||
+                                (frame->exploring && recorded.reason == REASON_POOL &&
+                                 part_is_user(recorded.component));
+    } else if (format && !part_is_user(recorded.component)) {
+        explanation_add(explanation, frame_context_print(
+                                         frame, format,
+                                         problems_name_component(frame, side, recorded.component)));
+    }
+}
+
+static void explanation_list_others(struct explanation *explanation, struct frame_context *frame,
+                                    unsigned side, struct described_cause culprit)
+{
+    const struct problems all =
+        problems_list_others(frame, side, culprit.component, culprit.reason);
+    struct problems *others = &explanation->others;
+    for (int i = 0; i < all.count; i++) {
+        if (explanation_contains(explanation, all.sentences[i]))
+            continue;
+        others->sentences[others->count++] = all.sentences[i];
+        others->first_spare += i < all.first_spare;
+        others->spare_end += i < all.spare_end;
+    }
+}
+
+/* A saturated resource already shows an overload. Behind a fault, or while failed health checks
+ * keep the servers idle, nothing does. */
+static bool explanation_needs_traffic(const struct root_causes *roots,
+                                      struct described_cause recorded)
+{
+    for (int i = 0; i < roots->count; i++)
+        if (root_cause_is_saturation(roots->list[i]))
+            return false;
+    return roots->count != 0 || recorded.reason == REASON_NO_BACKEND;
+}
+
+/* An experiment's own controls show its traffic. */
+static const char *explanation_describe_traffic(struct frame_context *frame, unsigned side)
+{
+    if (frame->exploring || !root_cause_has_traffic_doubled(frame->looks[side]))
+        return NULL;
+    return tr(frame->model->language, "Traffic has risen sharply.", "트래픽이 크게 늘었습니다.");
+}
+
+struct explanation explanation_make(struct frame_context *frame, unsigned side,
+                                    const struct part *client)
+{
+    const struct look *snapshot = frame->looks[side];
+    const bool is_hidden =
+        snapshot->status.hidden[STATUS_FAILURES] || snapshot->status.hidden[STATUS_CAPACITY];
+    struct described_cause recorded = {0};
+    struct root_causes roots = {0};
+    if (client && !is_hidden) {
+        recorded =
+            fact_text_choose_cause(frame, side, client->facts.failure, client->facts.blocker);
+        const struct failure_cause cause = {recorded.reason,
+                                            recorded.component ? recorded.component->id : 0};
+        roots = root_causes_of_client(snapshot, client, cause);
+    } else if (!is_hidden) {
+        roots = root_causes_of_backlog(snapshot);
+    }
+
+    struct explanation explanation = {0};
+    const struct described_cause culprit = explanation_add_roots(&explanation, frame, side, &roots);
+    if (client && culprit.component)
+        explanation_add(&explanation, explanation_describe_missed_failover(frame, side, client,
+                                                                           culprit.component));
+
+    if (client && !is_hidden && explanation_needs_traffic(&roots, recorded))
+        explanation_add(&explanation, explanation_describe_traffic(frame, side));
+
+    /* With two causes, it is not known which of them has led to the recorded one. */
+    if (explanation.count <= 1 && roots.list[0].impairment != IMPAIRMENT_INJECTED_ERRORS &&
+        roots.list[0].reason != REASON_POOL && roots.list[0].reason != REASON_THREADS)
+        explanation_add_consequence(&explanation, frame, side, recorded);
+    explanation_list_others(&explanation, frame, side, culprit);
+    return explanation;
+}

@@ -1,0 +1,63 @@
+/*
+ * What hinders a process although it runs: a fault of its host, a lock, or a saturated resource.
+ *
+ * A fault may be present and harmless, as a full disk is for a server that writes nothing. Each
+ * impairment therefore also has a test for whether it holds up the process's work now.
+ */
+#ifndef LAB_SESSION_SNAPSHOT_IMPAIRMENTS_H
+#define LAB_SESSION_SNAPSHOT_IMPAIRMENTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* An earlier one can lead to a later one in the same process, but not the reverse. */
+enum impairment {
+    IMPAIRMENT_DISK_FAILED,
+    IMPAIRMENT_DISK_FULL,
+    IMPAIRMENT_CRASH_LOOP,
+    IMPAIRMENT_DISK_ALARM,
+    IMPAIRMENT_MEMORY_ALARM,
+    IMPAIRMENT_DROPPED_TABLE,
+    IMPAIRMENT_LONG_TRANSACTION,
+    IMPAIRMENT_TABLE_LOCK,
+    IMPAIRMENT_ALTER_TABLE,
+    IMPAIRMENT_DUMP,
+    IMPAIRMENT_DEAD_CONNECTIONS,
+    IMPAIRMENT_INJECTED_ERRORS,
+    IMPAIRMENT_INJECTED_DELAYS,
+    IMPAIRMENT_STANDBY_WAIT,
+    IMPAIRMENT_CPU_CONTENTION,
+    IMPAIRMENT_DISK_CONTENTION,
+    IMPAIRMENT_GC, /* This and the following ones are saturated resources. */
+    IMPAIRMENT_CPU,
+    IMPAIRMENT_HIGH_CPU,
+    IMPAIRMENT_SINGLE_THREAD,
+    IMPAIRMENT_NETWORK,
+    IMPAIRMENT_DISK_IO,
+    IMPAIRMENT_ROW_LOCKS,
+    IMPAIRMENT_COUNT
+};
+
+#define IMPAIRMENT_BIT(impairment) (UINT32_C(1) << (impairment))
+
+struct impairments {
+    uint32_t present, harmful; /* Sets of IMPAIRMENT_BIT. `harmful` is a subset of `present`. */
+    uint32_t suspected; /* These slow its work, and explain a symptom if nothing else does. */
+    /* The messages that RabbitMQ has delivered to a consumer that can no longer acknowledge them.
+     */
+    uint32_t stuck_messages;
+    uint32_t awaited_peer; /* A process that is down or cut off, and for which a call waits. */
+};
+
+static inline bool impairment_is_saturation(enum impairment impairment)
+{
+    return impairment >= IMPAIRMENT_GC;
+}
+
+struct look;
+struct world;
+
+/* Fills each process's `impairments`. The snapshot must already have its utilizations. */
+void impairments_take(struct look *snapshot, const struct world *world);
+
+#endif

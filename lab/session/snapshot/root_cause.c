@@ -1,0 +1,398 @@
+/* Walks the call graph from a symptom to its causes. See root_cause.h. */
+#include "lab/session/snapshot/root_cause.h"
+
+#include <string.h>
+
+#include "sim/net/sql.h"
+
+#define BASELINE_NS       (5 * SECOND_NS)
+#define BASELINE_SAMPLES  4
+#define MIN_BASELINE_RATE 50 /* A lower rate varies too much by chance. */
+#define FULL_POOL_PERCENT 95
+#define SLOW_NS           (200 * (int64_t)MS_NS)
+#define MIN_BACKLOG       20 /* A burst of messages briefly queues fewer than this. */
+
+struct cause_search {
+    const struct look *snapshot;
+    struct root_causes causes, suspects;
+    struct root_cause
+        full_pool;           /* The first visited process without a free connection or thread. */
+    bool ignores_saturation; /* Requests fail without waiting, so no resource is to blame. */
+    bool is_visited[LOOK_PARTS];
+};
+
+bool root_cause_is_downstream(enum failure_reason reason)
+{
+    static const bool is_downstream[FAILURE_REASONS] = {
+        [REASON_NONE] = true,       [REASON_NO_RESPONSE] = true,     [REASON_CLOSED] = true,
+        [REASON_ERROR] = true,      [REASON_REJECTED] = true,        [REASON_BREAKER] = true,
+        [REASON_NO_BACKEND] = true, [REASON_CANNOT_PERSIST] = true,  [REASON_THREADS] = true,
+        [REASON_POOL] = true,       [REASON_CONNECTION_LIMIT] = true};
+    return is_downstream[reason];
+}
+
+/* --- The list --------------------------------------------------------------------------------- */
+
+/* The processes of one host share its CPU, disk and network. */
+static bool root_cause_repeats(struct root_cause a, struct root_cause b)
+{
+    if (a.reason != b.reason || a.impairment != b.impairment)
+        return false;
+    if (a.reason != REASON_NONE || a.impairment == IMPAIRMENT_INJECTED_ERRORS ||
+        a.impairment == IMPAIRMENT_INJECTED_DELAYS)
+        return a.component == b.component;
+    return a.component->machine == b.component->machine;
+}
+
+static void root_causes_insert(struct root_causes *causes, int index, struct root_cause cause)
+{
+    for (int i = 0; i < causes->count; i++)
+        if (root_cause_repeats(causes->list[i], cause))
+            return;
+    if (index >= ROOT_CAUSES_MAX || cause.component->hides)
+        return;
+
+    if (causes->count < ROOT_CAUSES_MAX)
+        causes->count++;
+    memmove(&causes->list[index + 1], &causes->list[index],
+            (size_t)(causes->count - 1 - index) * sizeof cause);
+    causes->list[index] = cause;
+}
+
+bool root_cause_is_saturation(struct root_cause cause)
+{
+    if (cause.reason == REASON_NONE)
+        return impairment_is_saturation(cause.impairment);
+    return cause.reason == REASON_POOL || cause.reason == REASON_THREADS;
+}
+
+/* A fault goes ahead of the saturated resources, because it may have saturated them. */
+static void root_causes_add(struct root_causes *causes, struct root_cause cause)
+{
+    int index = causes->count;
+    while (!root_cause_is_saturation(cause) && index > 0 &&
+           root_cause_is_saturation(causes->list[index - 1]))
+        index--;
+    root_causes_insert(causes, index, cause);
+}
+
+static void root_causes_add_impairments(struct root_causes *causes, const struct part *process,
+                                        uint32_t impairments)
+{
+    for (enum impairment impairment = 0; impairment < IMPAIRMENT_COUNT; impairment++) {
+        if (!(impairments & IMPAIRMENT_BIT(impairment)))
+            continue;
+        root_causes_add(causes, (struct root_cause){process, .impairment = impairment});
+
+        /* Behind one saturated resource, the process's later ones fill up as well. */
+        if (impairment >= IMPAIRMENT_CPU_CONTENTION)
+            return;
+    }
+}
+
+/* --- The walk --------------------------------------------------------------------------------- */
+
+static bool root_cause_is_unavailable(const struct look *snapshot, const struct part *process)
+{
+    return !process->awaited && (part_is_stopped(process) || process->is_starting ||
+                                 look_number(snapshot, process, "loading") ||
+                                 look_number(snapshot, process, "recovering"));
+}
+
+/* Returns REASON_NONE if the callee can be reached and runs. */
+static enum failure_reason root_cause_check_call(const struct look *snapshot,
+                                                 const struct look_call *call,
+                                                 const struct part *callee)
+{
+    if (root_cause_is_unavailable(snapshot, callee))
+        return REASON_UNAVAILABLE;
+    if (call->cut)
+        return REASON_PARTITION;
+    return REASON_NONE;
+}
+
+/* Returns the process to which `caller` sends work in this call, or NULL. */
+static const struct part *root_cause_find_callee(const struct look *snapshot,
+                                                 const struct look_call *call,
+                                                 const struct part *caller)
+{
+    /* A balancer that uses no backend has seen all of them fail their health checks. */
+    const bool is_used = call->used || (caller->kind == KIND_BALANCER &&
+                                        !look_number(snapshot, caller, "backends_up"));
+    if (call->from != caller->id || !is_used || call->copies || call->taken)
+        return NULL;
+
+    const struct part *callee = look_part_id(snapshot, call->to);
+    if (!callee || callee->kind == KIND_SENTINEL)
+        return NULL;
+    return callee;
+}
+
+/* A server may not need a peer now: behind a warm cache, or if it publishes in the background. */
+static bool root_cause_waits_for(const struct look *snapshot, const struct part *caller,
+                                 const struct part *callee)
+{
+    if (caller->kind != KIND_SERVER && caller->kind != KIND_WORKER)
+        return true;
+    if (sql_is_spoken(callee->kind))
+        return look_number(snapshot, caller, "pool_active") ||
+               look_number(snapshot, caller, "pool_pending");
+    return caller->impairments.awaited_peer == callee->id;
+}
+
+/* Threads fill up behind a full connection pool, so the pool comes first. */
+static enum failure_reason root_cause_find_full_pool(const struct part *process)
+{
+    if (part_is_stopped(process) || part_is_user(process))
+        return REASON_NONE;
+    if (process->percent[RESOURCE_POOL] >= FULL_POOL_PERCENT)
+        return REASON_POOL;
+    if (process->percent[RESOURCE_THREADS] >= FULL_POOL_PERCENT ||
+        process->percent[RESOURCE_WORKERS] >= FULL_POOL_PERCENT)
+        return REASON_THREADS;
+    return REASON_NONE;
+}
+
+/* With group commit, a slow disk limits the throughput only through its callers' concurrency. */
+static bool root_cause_has_full_caller(const struct look *snapshot, const struct part *database)
+{
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct part *caller = look_part_id(snapshot, snapshot->calls[i].from);
+        if (snapshot->calls[i].to == database->id && caller &&
+            (part_is_user(caller) || root_cause_find_full_pool(caller) != REASON_NONE))
+            return true;
+    }
+    return false;
+}
+
+/* Adds the causes behind the process before its own, because it may only be waiting for them. */
+static void root_cause_visit(struct cause_search *search, const struct part *process)
+{
+    const struct look *snapshot = search->snapshot;
+    if (search->is_visited[process - snapshot->parts])
+        return;
+    search->is_visited[process - snapshot->parts] = true;
+
+    for (uint32_t i = 0; i < snapshot->call_count && !part_is_stopped(process); i++) {
+        const struct part *callee = root_cause_find_callee(snapshot, &snapshot->calls[i], process);
+        if (!callee)
+            continue;
+
+        const enum failure_reason reason =
+            root_cause_check_call(snapshot, &snapshot->calls[i], callee);
+        const struct root_cause stop = {callee, .reason = reason};
+        if (reason != REASON_NONE && !root_cause_waits_for(snapshot, process, callee)) {
+            root_causes_add(&search->suspects, stop);
+            continue;
+        }
+
+        /* A broker that blocks its publishers holds up no request that needs no confirm. */
+        if (reason != REASON_PARTITION &&
+            (callee->id != snapshot->status.requests.dead_broker || part_is_user(process)))
+            root_cause_visit(search, callee);
+        if (reason != REASON_NONE)
+            root_causes_add(&search->causes, stop);
+    }
+
+    uint32_t relevant = UINT32_MAX;
+    if (search->ignores_saturation)
+        relevant = IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION) - 1;
+    if (!root_cause_has_full_caller(snapshot, process))
+        relevant &= ~IMPAIRMENT_BIT(IMPAIRMENT_DISK_IO);
+    root_causes_add_impairments(&search->causes, process, process->impairments.harmful & relevant);
+    root_causes_add_impairments(&search->suspects, process,
+                                process->impairments.suspected & relevant);
+
+    if (!search->full_pool.component && !search->ignores_saturation &&
+        root_cause_find_full_pool(process) != REASON_NONE)
+        search->full_pool =
+            (struct root_cause){process, .reason = root_cause_find_full_pool(process)};
+}
+
+/* A busy CPU that still has idle time limits less than a full pool does. */
+static struct root_causes root_cause_conclude(const struct cause_search *search)
+{
+    if (search->causes.count)
+        return search->causes;
+
+    const bool suspects_fault =
+        search->suspects.count && !root_cause_is_saturation(search->suspects.list[0]);
+    if (search->full_pool.component && !suspects_fault)
+        return (struct root_causes){{search->full_pool}, 1};
+    return (struct root_causes){{search->suspects.list[0]}, search->suspects.count != 0};
+}
+
+/* Returns whether `other` would take load from the process: as a peer, or as its cache. */
+static bool root_cause_shares_load(const struct look_call *own, const struct part *process,
+                                   const struct look_call *call, const struct part *other)
+{
+    if (call->from != own->from || call->copies || other == process)
+        return false;
+    if (other->kind == KIND_STORE)
+        return call->optional && sql_is_database(process->kind);
+    return other->kind == process->kind && call->need == own->need && !part_keeps(other);
+}
+
+/* A resource that is saturated by the share of a failed process is only the consequence. */
+static void root_cause_prepend_lost_capacity(struct cause_search *search)
+{
+    const struct look *snapshot = search->snapshot;
+    const struct look_call *end = snapshot->calls + snapshot->call_count;
+    const struct part *process = search->causes.list[0].component;
+
+    for (const struct look_call *own = snapshot->calls; own < end; own++) {
+        for (const struct look_call *call = snapshot->calls; own->to == process->id && call < end;
+             call++) {
+            const struct part *other = look_part_id(snapshot, call->to);
+            if (!other || !root_cause_shares_load(own, process, call, other))
+                continue;
+
+            const enum failure_reason reason = root_cause_check_call(snapshot, call, other);
+            if (reason != REASON_NONE)
+                root_causes_insert(&search->causes, 0,
+                                   (struct root_cause){other, .reason = reason});
+        }
+    }
+}
+
+/* --- Requests --------------------------------------------------------------------------------- */
+
+/* Returns the impairments that explain what a process has done wrong, although nothing waits. */
+static uint32_t root_cause_explain_error(const struct part *process, enum failure_reason reason)
+{
+    const uint32_t disk_faults =
+        IMPAIRMENT_BIT(IMPAIRMENT_DISK_FAILED) | IMPAIRMENT_BIT(IMPAIRMENT_DISK_FULL);
+    if (part_keeps(process) && (reason == REASON_ERROR || reason == REASON_CANNOT_PERSIST))
+        return process->impairments.present & disk_faults;
+    return 0;
+}
+
+/* A connection is also closed by a server that is too busy to accept it. */
+static bool root_cause_suggests_waiting(const struct look *snapshot, enum failure_reason reason)
+{
+    if (root_cause_is_downstream(reason) && reason != REASON_ERROR &&
+        reason != REASON_CANNOT_PERSIST)
+        return true;
+    return snapshot->status.values[STATUS_LATENCY] >= SLOW_NS;
+}
+
+struct root_causes root_causes_of_client(const struct look *snapshot, const struct part *client,
+                                         struct failure_cause recorded)
+{
+    struct cause_search search = {.snapshot = snapshot};
+    const struct part *origin = look_part_id(snapshot, recorded.component);
+    const enum failure_reason reason = recorded.reason;
+    search.ignores_saturation = !root_cause_suggests_waiting(snapshot, reason);
+
+    if (origin && !part_is_user(origin) && (reason == REASON_POOL || reason == REASON_THREADS))
+        search.full_pool = (struct root_cause){origin, .reason = reason};
+
+    if (origin && root_cause_is_downstream(reason)) {
+        root_causes_add_impairments(&search.causes, origin,
+                                    root_cause_explain_error(origin, reason));
+        root_cause_visit(&search, origin);
+    } else if (origin) {
+        if (part_is_stopped(origin) || origin->is_starting)
+            root_cause_visit(&search, origin);
+        root_causes_add(&search.causes, (struct root_cause){origin, .reason = reason});
+    }
+
+    if (client)
+        root_cause_visit(&search, client);
+    if (search.causes.count && root_cause_is_saturation(search.causes.list[0]))
+        root_cause_prepend_lost_capacity(&search);
+    return root_cause_conclude(&search);
+}
+
+bool root_cause_has_traffic_doubled(const struct look *snapshot)
+{
+    const struct status_history *history = &snapshot->tracks.status;
+    const uint32_t count = status_history_until(history, BASELINE_NS);
+    int64_t sum = 0;
+    if (snapshot->now_ns <= BASELINE_NS || count < BASELINE_SAMPLES)
+        return false;
+
+    for (uint32_t i = count - BASELINE_SAMPLES; i < count; i++)
+        sum += history->samples[i].offered;
+    const int64_t baseline = sum / BASELINE_SAMPLES;
+    return baseline >= MIN_BASELINE_RATE && snapshot->status.offered >= 2 * baseline;
+}
+
+/* --- Messages --------------------------------------------------------------------------------- */
+
+/* Kafka's backlog is that of the whole group, in which a member may have nothing to do. */
+static bool root_cause_is_idle_member(const struct look *snapshot, const struct part *consumer)
+{
+    for (uint32_t i = 0; i < snapshot->waits.assignment_count; i++) {
+        const struct partition_assignment *assignment = &snapshot->waits.assignments[i];
+        if (assignment->worker == consumer->id && assignment->group)
+            return assignment->lag + assignment->unassigned_lag <= MIN_BACKLOG;
+    }
+    return false;
+}
+
+bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer)
+{
+    if (consumer->kind != KIND_WORKER || consumer->hides ||
+        root_cause_is_idle_member(snapshot, consumer))
+        return false;
+    if (consumer->impairments.stuck_messages > 1 ||
+        look_number(snapshot, consumer, "backlog") > MIN_BACKLOG + snapshot->status.offered)
+        return true;
+
+    /* RabbitMQ hides a backlog in the prefetch. Kafka's lag also counts what awaits a commit. */
+    return look_broker(snapshot, consumer, KIND_RABBITMQ) &&
+           look_number(snapshot, consumer, "lag") > MIN_BACKLOG &&
+           look_number(snapshot, consumer, "oldest") > (int64_t)SECOND_NS;
+}
+
+/* Returns REASON_NONE if the consumer receives messages. */
+static struct root_cause root_cause_check_consumer(const struct look *snapshot,
+                                                   const struct part *consumer)
+{
+    const struct part *broker = look_part_id(snapshot, consumer->to);
+    if (root_cause_is_unavailable(snapshot, consumer))
+        return (struct root_cause){consumer, .reason = REASON_UNAVAILABLE};
+    if (consumer->percent[RESOURCE_WORKERS] >= FULL_POOL_PERCENT &&
+        !consumer->impairments.stuck_messages)
+        return (struct root_cause){0}; /* It is still busy with what it has fetched. */
+    if (broker && root_cause_is_unavailable(snapshot, broker))
+        return (struct root_cause){broker, .reason = REASON_UNAVAILABLE};
+    if (broker && consumer->cut_to && broker->is_isolated)
+        return (struct root_cause){broker, .reason = REASON_PARTITION};
+    if (consumer->cut_to)
+        return (struct root_cause){consumer, .reason = REASON_PARTITION};
+    return (struct root_cause){0};
+}
+
+/* Publishers without confirms notice nothing, so no request records this cause. */
+static void root_cause_visit_broker(struct cause_search *search, const struct part *broker)
+{
+    root_cause_visit(search, broker);
+    if (root_cause_is_unavailable(search->snapshot, broker))
+        root_causes_add(&search->causes, (struct root_cause){broker, .reason = REASON_UNAVAILABLE});
+    else if (broker->is_isolated)
+        root_causes_add(&search->causes, (struct root_cause){broker, .reason = REASON_PARTITION});
+}
+
+struct root_causes root_causes_of_backlog(const struct look *snapshot)
+{
+    struct cause_search search = {.snapshot = snapshot};
+    const struct part *broker = look_part_id(snapshot, snapshot->status.requests.dead_broker);
+    if (broker)
+        root_cause_visit_broker(&search, broker);
+
+    for (const struct part *consumer = snapshot->parts;
+         consumer < snapshot->parts + snapshot->part_count; consumer++) {
+        if (!root_cause_has_backlog(snapshot, consumer))
+            continue;
+
+        const struct root_cause stop = root_cause_check_consumer(snapshot, consumer);
+        if (stop.reason != REASON_NONE)
+            root_causes_add(&search.causes, stop);
+        else
+            root_cause_visit(&search, consumer);
+    }
+
+    return root_cause_conclude(&search);
+}
