@@ -67,10 +67,12 @@ void deliveries_missed(struct world *world, uint32_t client_key, enum missed why
     struct delivery_sums *sums = deliveries_edit(world, client_key);
     if (sums == NULL)
         return;
-    if (why == MISSED_WITHDRAWN)
+    if (why == MISSED_WITHDRAWN) {
         sums->expected -= count;
-    else
+        sums->withdrawn += count;
+    } else {
         sums->missed[why] += count;
+    }
     if (world->history != 0 && sums->missed_max < deliveries_missed_all(sums))
         sums->missed_max = deliveries_missed_all(sums);
 

@@ -31,7 +31,8 @@ enum missed {
 };
 
 struct delivery_sums {
-    uint64_t expected; /* messages x room */
+    uint64_t expected;  /* messages x room, without the next */
+    uint64_t withdrawn; /* Their recipients left for good before they arrived. */
     uint64_t delivered;
     uint64_t missed[MISSED_CAUSES];
     uint64_t posted;        /* under way by a bus: sim/net/bus_message.h */

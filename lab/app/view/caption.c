@@ -35,7 +35,7 @@ static bool caption_hides_service(const struct system_status *status)
            status->hidden[STATUS_THROUGHPUT];
 }
 
-const char *caption_describe_stranded(struct frame_context *frame, int64_t count)
+static const char *caption_describe_stranded(struct frame_context *frame, int64_t count)
 {
     if (count == 1)
         return TR("One user is stranded on a dead connection.",
@@ -43,57 +43,6 @@ const char *caption_describe_stranded(struct frame_context *frame, int64_t count
     return SAY("%s users are stranded on dead connections.",
                "사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다.",
                frame_context_count(frame, count));
-}
-
-const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
-                                    enum caption_unit unit)
-{
-    /* A chat's failures include its handshakes, so they are not all messages. */
-    enum caption_unit failing = unit == CAPTION_ORDERS ? unit : CAPTION_REQUESTS;
-    const char *one = caption_name_unit(failing, 1, frame->model->language),
-               *many = caption_name_unit(failing, 2, frame->model->language);
-    const struct system_status *status = &snapshot->status;
-    if (caption_hides_service(status))
-        return NULL;
-    if (status->response == STATUS_ONLY_ERRORS)
-        return SAY("Every %s is failing.", "모든 %s이 실패하고 있습니다.", one);
-    if (status->response == STATUS_NO_RESPONSE)
-        return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++)
-        if (component->kind == KIND_CLIENT && component->dark && !component->hides &&
-            !component->stays && status->values[STATUS_THROUGHPUT] > 0 &&
-            !look_number(snapshot, component, "throughput"))
-            return SAY("All requests from %s fail; other clients succeed.",
-                       "%s의 요청은 모두 실패하지만 다른 요청은 성공합니다.", component->name);
-    int64_t failed =
-        status->values[STATUS_FAILURES] - status_second_ago(snapshot)->values[STATUS_FAILURES];
-    if (failed == 1)
-        return SAY("One %s just failed.", "방금 %s 1건이 실패했습니다.", one);
-    /* `failed` may cover up to two seconds, so the last second's rates must agree. */
-    if (failed > status->values[STATUS_THROUGHPUT] &&
-        2 * status->values[STATUS_THROUGHPUT] < status->offered)
-        return SAY("Most %s are failing.", "대부분의 %s이 실패하고 있습니다.", many);
-    /* Older requests may time out while every new one succeeds. */
-    if (failed > 0 && frame->exploring && status->values[STATUS_THROUGHPUT] >= status->offered)
-        return SAY("Some %s just failed.", "방금 일부 %s이 실패했습니다.", many);
-    if (failed > 0)
-        return SAY("Some %s are failing.", "일부 %s이 실패하고 있습니다.", many);
-    if (status->response != STATUS_RESPONDING)
-        return NULL;
-    const struct status_bar bar = status_bar_of(frame);
-    if (status_style(&bar, status, STATUS_THROUGHPUT) != STYLE_STRONG)
-        return status->lost_unit == STATUS_DELIVERIES
-                   ? TR("Some messages are late or undelivered.",
-                        "일부 메시지가 늦거나 전달되지 않고 있습니다.")
-                   : TR("Some requests are waiting for a response.",
-                        "일부 요청이 응답을 기다리고 있습니다.");
-    /* An experiment has no latency goal, and its round trip alone may take 300 ms. */
-    if (frame->exploring)
-        return NULL;
-    if ((uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
-        return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
-    return NULL;
 }
 
 static const char *describe_loss(struct frame_context *frame, unsigned side)
@@ -142,25 +91,25 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
                : TR("The first requests are in flight.", "첫 요청이 응답을 기다리고 있습니다.");
 }
 
-/* --- The sandbox ------------------------------------------------------------------------------ */
+/* --- The clients ------------------------------------------------------------------------------ */
 
-/* Each has a sentence for requests, and one for the messages of long-lived connections. */
+/* Each has a sentence for requests, and one for the messages of long-lived connections. {0} is the
+ * name of one request, and {1} its plural. */
 static const struct words caption_services[CLIENT_SERVICES][2] = {
-    [SERVICE_DELAYED] = {{{"Some requests are waiting for a response.",
-                           "일부 요청이 응답을 기다리고 있습니다."}},
+    [SERVICE_DELAYED] = {{{"Some {1} are waiting for a response.",
+                           "일부 {0}이 응답을 기다리고 있습니다."}},
                          {{"Some messages are late.", "일부 메시지가 늦어지고 있습니다."}}},
-    [SERVICE_SOME_FAIL] = {{{"Some requests are failing.", "일부 요청이 실패하고 있습니다."}},
+    [SERVICE_SOME_FAIL] = {{{"Some {1} are failing.", "일부 {0}이 실패하고 있습니다."}},
                            {{"Some deliveries are missed.", "일부 메시지가 누락되고 있습니다."}}},
-    [SERVICE_MOST_FAIL] = {{{"Most requests are failing.", "대부분의 요청이 실패하고 있습니다."}},
+    [SERVICE_MOST_FAIL] = {{{"Most {1} are failing.", "대부분의 {0}이 실패하고 있습니다."}},
                            {{"Most deliveries are missed.",
                              "대부분의 메시지가 누락되고 있습니다."}}},
     [SERVICE_UNCONFIRMED] = {{{"No message arrives, but without confirms each counts as sent.",
                                "메시지가 도착하지 않지만 confirm이 없어 성공으로 집계됩니다."}}},
-    [SERVICE_STALLED] = {{{"No request gets a response.",
-                           "어떤 요청도 응답을 받지 못하고 있습니다."}},
+    [SERVICE_STALLED] = {{{"No {0} gets a response.", "어떤 {0}도 응답을 받지 못하고 있습니다."}},
                          {{"No message is being delivered.", "메시지가 전달되지 않고 있습니다."}}},
     [SERVICE_ALL_FAIL] = {
-        {{"Every request is failing.", "모든 요청이 실패하고 있습니다."}},
+        {{"Every {0} is failing.", "모든 {0}이 실패하고 있습니다."}},
         {{"No message is being delivered.", "메시지가 전달되지 않고 있습니다."}}}};
 
 const struct part *caption_find_affected_client(const struct look *snapshot)
@@ -176,20 +125,37 @@ const struct part *caption_find_affected_client(const struct look *snapshot)
     return worst;
 }
 
-static const char *caption_describe_client(struct frame_context *frame, const struct look *snapshot,
-                                           const struct part *client)
+static const char *caption_describe_offline_users(struct frame_context *frame,
+                                                  const struct part *client)
 {
-    const char *service =
-        caption_services[client->facts.service][client->stays].in[frame->model->language];
     if (2 * client->facts.stranded > client->facts.offline)
         return caption_describe_stranded(frame, client->facts.stranded);
-    if (!client->facts.offline || (client->facts.service >= SERVICE_STALLED &&
-                                   look_number(snapshot, client, "connections") > 0))
-        return service;
     if (client->facts.offline == 1)
         return TR("One user is offline.", "사용자 1명이 접속하지 못했습니다.");
     return SAY("%s users are offline.", "사용자 %s명이 접속하지 못했습니다.",
                frame_context_count(frame, client->facts.offline));
+}
+
+const char *caption_describe_client(struct frame_context *frame, const struct look *snapshot,
+                                    const struct part *client, enum caption_unit unit)
+{
+    const enum language language = frame->model->language;
+    const bool is_silent_while_connected = client->facts.service >= SERVICE_STALLED &&
+                                           look_number(snapshot, client, "connections") > 0 &&
+                                           2 * client->facts.stranded <= client->facts.offline;
+    if (client->facts.offline && !is_silent_while_connected)
+        return caption_describe_offline_users(frame, client);
+
+    /* Older requests may time out while every new one succeeds. */
+    const char *format = caption_services[client->facts.service][client->stays].in[language];
+    if (frame->exploring && !client->stays && client->facts.service == SERVICE_SOME_FAIL &&
+        snapshot->status.values[STATUS_THROUGHPUT] >= snapshot->status.offered)
+        format = TR("Some {1} just failed.", "방금 일부 {0}이 실패했습니다.");
+
+    char sentence[LINE_BYTES] = "";
+    TEXT_TEMPLATE(&TEXT(sentence), format, caption_name_unit(unit, 1, language),
+                  caption_name_unit(unit, 2, language));
+    return frame_context_print(frame, "%s", sentence);
 }
 
 /* Appends the sentence if it fits, and returns whether it did. It may be NULL. */
@@ -218,7 +184,8 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
             if (client->facts.service != service || client->hides)
                 continue;
             const struct job_name name = job_name_of(snapshot, client, frame->model->language);
-            const char *sentence = caption_describe_client(frame, snapshot, client);
+            const char *sentence =
+                caption_describe_client(frame, snapshot, client, CAPTION_REQUESTS);
             if (clients > 1)
                 sentence = frame_context_print(frame, "%s: %s", name.text, sentence);
             affected++;

@@ -27,13 +27,10 @@ enum caption_unit {
     CAPTION_DELIVERIES
 };
 const char *caption_name_unit(enum caption_unit unit, int64_t count, enum language language);
-/* Describes what is going wrong for the clients now. Returns NULL if nothing is, or if that is
- * hidden. */
-const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
-                                    enum caption_unit unit);
-/* At least one user must be stranded. */
-const char *caption_describe_stranded(struct frame_context *frame, int64_t count);
-/* Describes a system for which caption_describe_impact has found nothing. */
+/* Describes what goes wrong for a client that caption_find_affected_client has returned. */
+const char *caption_describe_client(struct frame_context *frame, const struct look *snapshot,
+                                    const struct part *client, enum caption_unit unit);
+/* Describes a system in which no client is affected. */
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);
 

@@ -27,48 +27,29 @@ static enum caption_unit choose_loss_unit(const struct look *snapshot)
 
 /* --- What the clients notice ------------------------------------------------------------------ */
 
-static const char *describe_offline_users(struct frame_context *frame)
+/* `client` is the one that is served worst. Returns NULL if there is none, and no downtime either.
+ */
+static const char *describe_shortage(struct frame_context *frame, const struct live_row *row,
+                                     const struct part *client)
 {
     const struct look *snapshot = frame->looks[0];
-    const struct part *users = look_user(snapshot);
-    enum language language = frame->model->language;
-    if (!users || !users->stays)
-        return NULL;
-    if (snapshot->status.requests.stranded)
-        return caption_describe_stranded(frame, snapshot->status.requests.stranded);
-    int64_t connected = look_number(snapshot, users, "connections");
-    int64_t offline =
-        look_number(snapshot, users, "connecting") + look_number(snapshot, users, "gave_up");
-    if (!connected)
-        return tr(language, "No user is connected.", "접속 중인 사용자가 없습니다.");
-    /* A few users are always in the middle of a handshake while a crowd arrives. */
-    if (100 * offline <= connected)
-        return NULL;
-    if (offline == 1)
-        return tr(language, "One user is offline.", "사용자 1명이 접속하지 못했습니다.");
-    return frame_context_print(
-        frame, tr(language, "%s users are offline.", "사용자 %s명이 접속하지 못했습니다."),
-        frame_context_count(frame, offline));
-}
+    const enum language language = frame->model->language;
+    const enum caption_unit unit = choose_work_unit(snapshot);
+    const int64_t overdue = snapshot->status.requests.overdue;
 
-/* Returns NULL if requests succeed as fast as they fall due. */
-static const char *describe_shortage(struct frame_context *frame, const struct live_row *row)
-{
-    const struct look *snapshot = frame->looks[0];
-    enum language language = frame->model->language;
-    enum caption_unit unit = choose_work_unit(snapshot);
-    int64_t overdue = snapshot->status.requests.overdue;
-    if (row->latest.is_down && overdue > 1)
+    if (client && (client->facts.offline || !row->latest.is_down))
+        return caption_describe_client(frame, snapshot, client,
+                                       unit == CAPTION_ORDERS ? unit : CAPTION_REQUESTS);
+    if (!row->latest.is_down)
+        return NULL;
+    if (overdue > 1)
         return frame_context_print(frame,
                                    tr(language, "No %s succeeds, and %s are waiting.",
                                       "%s 처리가 중단돼 %s건이 대기 중입니다."),
                                    caption_name_unit(unit, 1, language),
                                    frame_context_count(frame, overdue));
-    if (row->latest.is_down)
-        return frame_context_print(frame,
-                                   tr(language, "No %s succeeds.", "%s 처리가 중단됐습니다."),
-                                   caption_name_unit(unit, 1, language));
-    return caption_describe_impact(frame, snapshot, unit);
+    return frame_context_print(frame, tr(language, "No %s succeeds.", "%s 처리가 중단됐습니다."),
+                               caption_name_unit(unit, 1, language));
 }
 
 /* The rates of the last second still describe an outage that has just ended. */
@@ -133,19 +114,18 @@ static struct explanation report_clients(const char *slots[REPORT_SLOTS],
 {
     const struct live_row *row = explore->player.rows[0];
     enum language language = frame->model->language;
-    const char *offline = describe_offline_users(frame);
-    if (has_just_resumed(row) && !offline) {
+    const struct part *client = caption_find_affected_client(frame->looks[0]);
+    if (has_just_resumed(row) && !(client && client->facts.offline)) {
         slots[SLOT_IMPACT] =
             tr(language, "The service has just resumed.", "방금 응답이 재개됐습니다.");
         return explanation_make(frame, 0, NULL);
     }
 
-    const char *shortage = offline ? offline : describe_shortage(frame, row);
+    const char *shortage = describe_shortage(frame, row, client);
     slots[SLOT_IMPACT] = shortage ? shortage : describe_slowness(explore, language);
     if (!slots[SLOT_IMPACT])
         return explanation_make(frame, 0, NULL);
 
-    const struct part *client = caption_find_affected_client(frame->looks[0]);
     const struct explanation explanation =
         explanation_make(frame, 0, client ? client : look_user(frame->looks[0]));
     if (!explanation.is_vague || row->latest.is_down || row->latest.is_failing) {

@@ -44,10 +44,10 @@ static const struct words shortcut_formats[SHORTCUTS] = {
     [SHORTCUT_FIXED] = {{"A fix must leave %s unchanged, because it is part of the problem.",
                          "%s 설정은 문제의 조건이므로 그대로 두고 해결해야 합니다."}},
     [SHORTCUT_FALSE_ALARM] = {{"An alert also paged you in a run without any fault.",
-                               "장애가 없는 실행에서도 알림이 담당자를 호출했습니다."}},
+                               "장애가 없는 실행에서도 온콜 알림이 울렸습니다."}},
     [SHORTCUT_QUIET_ALARM] =
         {{"An alert also paged you in a run without any fault, when the traffic fell by half.",
-          "장애 없이 트래픽만 절반으로 줄인 실행에서도 알림이 담당자를 호출했습니다."}},
+          "장애 없이 트래픽만 절반으로 줄인 실행에서도 온콜 알림이 울렸습니다."}},
     [SHORTCUT_UNREACHED] =
         {{"The fault never happened, because no request reached its line in the route %s.",
           "%s 라우트에서 장애가 날 줄에 어떤 요청도 도달하지 않아 장애가 일어나지 않았습니다."}},
