@@ -364,10 +364,33 @@ static void each_named_cause_is_confirmed_by_experiment(void **state)
     assert_int_equal(passed, count);
 }
 
+/* The disk is busy all the time here, but only because group commit flushes whenever it can. */
+static void blaming_the_disk_of_a_database_that_lacks_cores_fails(void **state)
+{
+    (void)state;
+    const struct scenario scenario = {
+        .world = SCENARIO_SHOP,
+        .faults = {{"overload", .command = "set users rate=600/s", .at_s = 2}},
+        .fault_count = 1,
+        .end_s = 8};
+    struct outcome outcome;
+    struct lab *lab = run_scenario(&scenario, &(struct remedy){0}, &outcome);
+    assert_true(look_number(&lab->model.look, look_part(&lab->model.look, "mysql-1"),
+                            "disk_busy") >= 90 * (int64_t)PERCENT_ONE);
+
+    assert_null(check_causes(read_caption(lab).headline, &scenario, outcome));
+    assert_non_null(check_causes("The disk of MySQL is saturated.", &scenario, outcome));
+    assert_non_null(check_causes(
+        "The connection pool of the server is exhausted. The disk of MySQL is saturated.",
+        &scenario, outcome));
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_named_cause_is_confirmed_by_experiment),
+        cmocka_unit_test(blaming_the_disk_of_a_database_that_lacks_cores_fails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -116,7 +116,7 @@ static void chat_users_are_counted_while_they_are_offline(void **state)
     tiny_seek(1900);
     assert_lacks(tiny_caption(), "offline");
     tiny_seek(3000);
-    assert_has(tiny_caption(), "The server is down. No user is connected.");
+    assert_has(tiny_caption(), "The server is down. 4 users are offline.");
     tiny_open(CHAT "set chat maxConnections=3\n", "@2s");
     assert_has(tiny_caption(), "One user is offline.");
     tiny_open(CHAT "set chat maxConnections=2\n", "@2s");

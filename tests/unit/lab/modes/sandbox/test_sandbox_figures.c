@@ -189,7 +189,7 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          "The app has not"},
         {"shop",
          "set mysql-1 disk=hdd;run 8s;power-cut redis-1;run 5s;power-on redis-1;run 30s",
-         {"pool of the server is exhausted.", "The disk of MySQL is saturated.", "failing"},
+         {"MySQL's writes wait for its disk.", "the server's pool is exhausted.", "failing"},
          "Since the power cut"}};
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -225,8 +225,8 @@ static void an_overload_is_not_blamed_on_the_client(void **state)
 {
     (void)state;
     static const char *const rows[][2] = {
-        {"set users keepalive=no rate=1000/s;run 30s", "The server has saturated its CPU."},
-        {"set users rate=2000/s;run 30s", "Requests queue up faster than they are served."}};
+        {"set users keepalive=no rate=1000/s;run 30s", "The server's CPU is saturated."},
+        {"set users rate=2000/s;run 30s", "The server's CPU is saturated."}};
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = page_open(LANGUAGE_EN, 120, 40);

@@ -1,0 +1,172 @@
+/* Checks the sandbox's caption, events and boxes in states that it could easily misdescribe. */
+#include "tests/unit/fixtures/scenario_runs.h"
+
+#include "lab/app/commands/command.h"
+#include "lab/app/view/caption.h"
+#include "sim/net/deliveries.h"
+#include "tests/unit/fixtures/menu_fixture.h"
+
+#define QUEUE                                                                                      \
+    "machine users-1\nmachine app-1\nmachine mysql-1\nmachine mq-1\nmachine worker-1\nmachine "    \
+    "worker-2\n"                                                                                   \
+    "add rabbitmq mq on mq-1\nadd mysql db on mysql-1 statement_cost=2.5ms\n"                      \
+    "add server web on app-1 service=2ms open-in-view=yes publish=mq calls=db,db calls_op=select " \
+    "calls_keys=500\n"                                                                             \
+    "add client users on users-1 to=web op=http rate=200/s\n"                                      \
+    "add worker mail on worker-1 from=mq work=4ms threads=4 calls=db\n"                            \
+    "add worker mail-2 on worker-2 from=mq work=4ms threads=4 calls=db\n"
+
+#define ORDERS SCENARIO_SHOP "add client orders on users-1 to=cache op=set rate=100/s\n"
+
+#define TWO_SERVERS                                                                                \
+    "machine users-1\nmachine edge-1\nmachine app-1\nmachine app-2\n"                              \
+    "add server a on app-1 service=10ms\nadd server b on app-2 service=10ms\n"                     \
+    "add balancer lb on edge-1 to=a,b\nadd client users on users-1 to=lb op=http rate=300/s\n"
+
+#define CHAT                                                                                       \
+    "machine users-1\nmachine app-1\nmachine mysql-1\nadd mysql db on mysql-1\nadd table "         \
+    "messages on db\n"                                                                             \
+    "route send \"insert messages id\"\nadd server chat on app-1 stack=stomp route=send\n"         \
+    "add client users on users-1 to=chat op=ws connections=200 room=2 send=1/s\n"
+
+/* The commands are separated by semicolons, and the clock starts at 2 s. */
+static struct lab *play(const char *world, const char *commands)
+{
+    struct lab *lab = open_system(world, "");
+    lab->model.screen = PLACE_WORLD;
+    set_size(lab, 40, 120);
+    run_until(lab, 2);
+
+    for (const char *at = commands; *at;) {
+        char line[LINE_BYTES] = "";
+        const size_t bytes = strcspn(at, ";");
+        text_add_bytes(&TEXT(line), at, bytes);
+        at += bytes + (at[bytes] != 0);
+        if (strncmp(line, "run ", 4) == 0)
+            run_until(lab, get_time_s(lab) + (unsigned)strtoul(line + 4, NULL, 10));
+        else
+            assert_true(model_command(&lab->model, line));
+    }
+    return lab;
+}
+
+static void the_caption_starts_with_the_root_cause(void **state)
+{
+    (void)state;
+    static struct frame_context frame;
+    static const struct {
+        const char *world, *commands, *headline, *detail;
+    } rows[] = {
+        {SCENARIO_SHOP, "fill-disk mysql-1;run 4",
+         "MySQL's disk is full. As a result, the server's pool is exhausted.",
+         "Every request is failing."},
+        {SCENARIO_SHOP, "lock-table db for 30s;run 4",
+         "A session has locked a table in MySQL. As a result, the server's pool is exhausted.",
+         "Every request is failing."},
+        {SCENARIO_SHOP, "forget app-1 mysql-1;run 4",
+         "The server waits on dead database connections. As a result, the server's pool is "
+         "exhausted.",
+         "Every request is failing."},
+        {SCENARIO_SHOP, "drop-table db;run 3", "MySQL's table has been dropped.",
+         "Every request is failing."},
+        {SCENARIO_SHOP, "burn redis-1 100%;run 3", "Another process competes for Redis's CPU.",
+         "Requests are succeeding."},
+        {TWO_SERVERS, "kill b;run 12", "b is down. a's CPU is saturated.", NULL},
+        {QUEUE, "set users rate=2000/s;run 8",
+         "MySQL's CPU is saturated. As a result, the server's pool is exhausted.", NULL},
+        {QUEUE, "fill-disk mq-1;run 12",
+         "RabbitMQ's disk is full. RabbitMQ blocks publishers (disk alarm).",
+         "Requests succeed, but their messages do not reach the broker."},
+        {QUEUE, "pause mail-2;run 5",
+         "The consumer mail-2 is frozen. 250 unacked messages are stuck.",
+         "Requests are succeeding."},
+        {ORDERS, "kill cache;start cache;run 9", "Requests are succeeding.", ""},
+        /* The client that is served worst decides which cause leads, wherever it is in the list. */
+        {ORDERS, "fail-answers web 20%;kill cache;run 3",
+         "Redis is down. The server returns errors.", NULL},
+        {ORDERS, "kill web;set cache maxmemory=1kb;at 4.5s set cache maxmemory=0;run 3",
+         "The server is down.", NULL}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct lab *lab = play(rows[i].world, rows[i].commands);
+        frame_context_init(&frame, &lab->model);
+        const struct system_caption caption = caption_of_system(&frame, 0, 114, false);
+        assert_string_equal(caption.headline, rows[i].headline);
+        if (rows[i].detail)
+            assert_string_equal(caption.detail, rows[i].detail);
+        close_lab(lab);
+    }
+}
+
+static void a_partition_is_one_event_of_the_isolated_host(void **state)
+{
+    (void)state;
+    struct lab *lab = play(QUEUE, "isolate worker-2;run 4");
+    assert_shows(lab, "mail-2: cut off from other hosts");
+    assert_shows(lab, "250 unacked  ");
+    assert_hides(lab, "link to");
+    close_lab(lab);
+
+    lab = play(QUEUE, "cut app-1 -> mysql-1;run 1");
+    assert_shows(lab, "web: link to mysql-1 cut");
+    close_lab(lab);
+}
+
+static void the_timeline_names_a_fault_instead_of_its_command(void **state)
+{
+    (void)state;
+    struct lab *lab = play(SCENARIO_SHOP, "burn redis-1 100% for 30s;run 2");
+    assert_shows(lab, "CPU contention at 2 s");
+    close_lab(lab);
+}
+
+static void a_repaired_fault_is_not_charged_with_later_damage(void **state)
+{
+    (void)state;
+    static const char *const later[] = {"set users rate=600/s;run 5",
+                                        "burn mysql-1 100%;fail-answers web 100%;run 5"};
+    for (size_t i = 0; i < sizeof later / sizeof *later; i++) {
+        char commands[LINE_BYTES] = "";
+        text_printf(&TEXT(commands), "pause web;run 2;resume web;run 6;%s", later[i]);
+        struct lab *lab = play(SCENARIO_SHOP, commands);
+        assert_shows(lab, "failing");
+        assert_hides(lab, "Since the freeze");
+        close_lab(lab);
+    }
+}
+
+static void users_who_leave_miss_nothing(void **state)
+{
+    (void)state;
+    struct lab *lab = play(CHAT, "pause db for 100ms;at 2.09s set users connections=20;run 3");
+    assert_true(deliveries_of(model_world(&lab->model), look_user(&lab->model.look)->id).withdrawn >
+                0);
+    assert_int_equal(lab->model.look.status.missed_deliveries, 0);
+    assert_int_equal(lab->model.look.status.requests.overdue, 0);
+    close_lab(lab);
+}
+
+static void the_menu_locks_the_table_that_the_app_uses(void **state)
+{
+    (void)state;
+    struct lab *lab = play(CHAT, "");
+    tab_to(lab, "db");
+    menu_run(lab, "f", "LOCK TABLE");
+    run_until(lab, get_time_s(lab) + 4);
+    assert_shows(lab, "A session has locked a table in MySQL.");
+    assert_shows(lab, "No message is being delivered.");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_caption_starts_with_the_root_cause),
+        cmocka_unit_test(a_partition_is_one_event_of_the_isolated_host),
+        cmocka_unit_test(the_timeline_names_a_fault_instead_of_its_command),
+        cmocka_unit_test(a_repaired_fault_is_not_charged_with_later_damage),
+        cmocka_unit_test(users_who_leave_miss_nothing),
+        cmocka_unit_test(the_menu_locks_the_table_that_the_app_uses),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
