@@ -62,7 +62,7 @@ static void impairments_take_cpu(const struct look *snapshot, const struct world
                     is_host_bound || is_thread_bound);
     if (burnt != 0 && (host_percent >= CONTENDED_PERCENT || thread_percent >= CONTENDED_PERCENT))
         process->impairments.suspected |= IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION);
-    if (burnt == 0 && host_percent >= NEARLY_SATURATED_PERCENT)
+    if (burnt == 0 && !is_host_bound && host_percent >= NEARLY_SATURATED_PERCENT)
         process->impairments.suspected |= IMPAIRMENT_BIT(IMPAIRMENT_HIGH_CPU);
 
     impairments_add(process, IMPAIRMENT_GC, process->percent[RESOURCE_GC] >= GC_BOUND_PERCENT,

@@ -5,12 +5,13 @@
 
 #include "sim/net/sql.h"
 
-#define BASELINE_NS       (5 * SECOND_NS)
-#define BASELINE_SAMPLES  4
-#define MIN_BASELINE_RATE 50 /* A lower rate varies too much by chance. */
-#define FULL_POOL_PERCENT 95
-#define SLOW_NS           (200 * (int64_t)MS_NS)
-#define MIN_BACKLOG       20 /* A burst of messages briefly queues fewer than this. */
+#define BASELINE_NS        (5 * SECOND_NS)
+#define BASELINE_SAMPLES   4
+#define MIN_BASELINE_RATE  50 /* A lower rate varies too much by chance. */
+#define NEXT_LIMIT_PERCENT 88
+#define FULL_POOL_PERCENT  95
+#define SLOW_NS            (200 * (int64_t)MS_NS)
+#define MIN_BACKLOG        20 /* A burst of messages briefly queues fewer than this. */
 
 struct cause_search {
     const struct look *snapshot;
@@ -209,11 +210,24 @@ static void root_cause_visit(struct cause_search *search, const struct part *pro
             (struct root_cause){process, .reason = root_cause_find_full_pool(process)};
 }
 
+/* Such a CPU would take over as the bottleneck as soon as the present one is removed. */
+static bool root_cause_is_next_limit(const struct look *snapshot, struct root_cause suspect)
+{
+    const struct part *host = look_part_id(snapshot, suspect.component->machine);
+    return suspect.reason == REASON_NONE && suspect.impairment == IMPAIRMENT_HIGH_CPU && host &&
+           host->percent[RESOURCE_CPU] >= NEXT_LIMIT_PERCENT;
+}
+
 /* A busy CPU that still has idle time limits less than a full pool does. */
 static struct root_causes root_cause_conclude(const struct cause_search *search)
 {
-    if (search->causes.count)
-        return search->causes;
+    struct root_causes causes = search->causes;
+    for (int i = 0; causes.count && i < search->suspects.count; i++)
+        if (root_cause_is_saturation(causes.list[0]) &&
+            root_cause_is_next_limit(search->snapshot, search->suspects.list[i]))
+            root_causes_add(&causes, search->suspects.list[i]);
+    if (causes.count)
+        return causes;
 
     const bool suspects_fault =
         search->suspects.count && !root_cause_is_saturation(search->suspects.list[0]);

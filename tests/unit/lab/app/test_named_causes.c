@@ -15,6 +15,7 @@
 #include "lab/base/words/words.h"
 
 #define CAPTION_COLUMNS    114 /* This is the width of the caption at 120x40. */
+#define CHANCE_COUNT       10
 #define MAX_CLAIMS         8
 #define MAX_WARNING_S      30
 #define MAX_RECOVERY_S     120
@@ -152,9 +153,10 @@ static int read_claims(struct claim claims[MAX_CLAIMS], const char *headline,
 
 enum symptom { SYMPTOM_NONE, SYMPTOM_REQUESTS, SYMPTOM_MESSAGES };
 
+/* Any change to a run shifts a few requests by chance. */
 static bool is_clearly_less(int64_t less, int64_t more)
 {
-    return 10 * less < 9 * more;
+    return 10 * less < 9 * more && more - less > CHANCE_COUNT;
 }
 
 static bool has_improved(enum symptom symptom, struct outcome before, struct outcome after)
@@ -164,16 +166,19 @@ static bool has_improved(enum symptom symptom, struct outcome before, struct out
                is_clearly_less(before.published, after.published) ||
                is_clearly_less(before.processed, after.processed);
 
-    /* Far above its capacity, a system misses every timeout even with twice the resource. */
-    if (before.failed > before.served && is_clearly_less(before.work, after.work))
+    if (is_clearly_less(after.failed, before.failed) ||
+        is_clearly_less(after.offline, before.offline))
         return true;
+
+    /* Far above its capacity, a system misses nearly every timeout even with twice the resource,
+     * and its few successes are a matter of chance. */
+    if (before.failed > before.served)
+        return is_clearly_less(before.work, after.work);
     if (before.latency_ns >= SLOW_NS / 2 && after.served > 0 &&
         is_clearly_less(after.latency_ns, before.latency_ns))
         return true;
     return is_clearly_less(before.served, after.served) ||
-           is_clearly_less(after.failed, before.failed) ||
-           is_clearly_less(after.overdue, before.overdue) ||
-           is_clearly_less(after.offline, before.offline);
+           is_clearly_less(after.overdue, before.overdue);
 }
 
 static void merge_remedy(struct remedy *to, const struct remedy *from)
