@@ -221,19 +221,18 @@ static bool root_cause_is_next_limit(const struct look *snapshot, struct root_ca
 /* A busy CPU that still has idle time limits less than a full pool does. */
 static struct root_causes root_cause_conclude(const struct cause_search *search)
 {
+    const struct root_causes *suspects = &search->suspects;
+    const bool suspects_fault = suspects->count && !root_cause_is_saturation(suspects->list[0]);
     struct root_causes causes = search->causes;
-    for (int i = 0; causes.count && i < search->suspects.count; i++)
-        if (root_cause_is_saturation(causes.list[0]) &&
-            root_cause_is_next_limit(search->snapshot, search->suspects.list[i]))
-            root_causes_add(&causes, search->suspects.list[i]);
-    if (causes.count)
-        return causes;
+    if (!causes.count && search->full_pool.component && !suspects_fault)
+        root_causes_add(&causes, search->full_pool);
+    if (!causes.count && suspects->count)
+        root_causes_add(&causes, suspects->list[0]);
 
-    const bool suspects_fault =
-        search->suspects.count && !root_cause_is_saturation(search->suspects.list[0]);
-    if (search->full_pool.component && !suspects_fault)
-        return (struct root_causes){{search->full_pool}, 1};
-    return (struct root_causes){{search->suspects.list[0]}, search->suspects.count != 0};
+    for (int i = 0; i < suspects->count && root_cause_is_saturation(causes.list[0]); i++)
+        if (root_cause_is_next_limit(search->snapshot, suspects->list[i]))
+            root_causes_add(&causes, suspects->list[i]);
+    return causes;
 }
 
 /* Returns whether `other` would take load from the process: as a peer, or as its cache. */

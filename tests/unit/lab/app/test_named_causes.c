@@ -187,7 +187,19 @@ static void merge_remedy(struct remedy *to, const struct remedy *from)
     add_commands(to, from->commands);
 }
 
-/* If the caption's other causes hide the gain, it must appear once they are removed. */
+static bool improves_after(const struct scenario *scenario, struct remedy others,
+                           const struct remedy *remedy, enum symptom symptom)
+{
+    others.omitted_faults &= ~remedy->omitted_faults;
+    if (!others.omitted_faults && !others.commands[0])
+        return false;
+
+    const struct outcome unmasked = run_experiment(scenario, &others);
+    merge_remedy(&others, remedy);
+    return has_improved(symptom, unmasked, run_experiment(scenario, &others));
+}
+
+/* If the caption's other causes hide the gain, it must appear once the first ones are removed. */
 static bool is_confirmed(const struct scenario *scenario, const struct claim *claims, int count,
                          int tested, enum symptom symptom, struct outcome outcome)
 {
@@ -196,16 +208,14 @@ static bool is_confirmed(const struct scenario *scenario, const struct claim *cl
         return true;
 
     struct remedy others = {0};
-    for (int i = 0; i < count; i++)
-        if (i != tested)
-            merge_remedy(&others, &claims[i].remedy);
-    others.omitted_faults &= ~remedy->omitted_faults;
-    if (!others.omitted_faults && !others.commands[0])
-        return false;
-
-    const struct outcome unmasked = run_experiment(scenario, &others);
-    merge_remedy(&others, remedy);
-    return has_improved(symptom, unmasked, run_experiment(scenario, &others));
+    for (int i = 0; i < count; i++) {
+        if (i == tested || !claims[i].is_testable)
+            continue;
+        merge_remedy(&others, &claims[i].remedy);
+        if (improves_after(scenario, others, remedy, symptom))
+            return true;
+    }
+    return false;
 }
 
 static enum symptom find_symptom(const struct look *snapshot)
