@@ -16,7 +16,7 @@ static const struct words explanation_consequences[FAILURE_REASONS] = {
                             "그 결과 %s의 헬스 체크가 실패합니다."}},
     [REASON_CANNOT_PERSIST] = {{"As a result, %s refuses writes.",
                                 "그 결과 %s에서 쓰기를 거절합니다."}},
-    [REASON_THREADS] = {{"As a result, %s has no free thread.",
+    [REASON_THREADS] = {{"As a result, %s's threads are all busy.",
                          "그 결과 %s의 스레드가 고갈됐습니다."}},
     [REASON_POOL] = {{"As a result, %s's pool is exhausted.",
                       "그 결과 %s의 커넥션 풀이 고갈됐습니다."}},
@@ -61,16 +61,30 @@ static const char *explanation_describe_missed_failover(struct frame_context *fr
               "앱은 아직 접속 대상을 바꾸지 않았습니다.");
 }
 
-/* Returns the first cause that is a stopped or unreachable process, or else the recorded one. */
+static const char *explanation_name_owner(struct frame_context *frame, unsigned side,
+                                          struct root_cause cause)
+{
+    if (root_cause_affects_each_server(frame->looks[side], cause))
+        return tr(frame->model->language, "each server", "각 서버");
+    return problems_name_component(frame, side, cause.component);
+}
+
+/* Returns the first cause that is a process's own state, such as being down. It may be empty. */
 static struct described_cause explanation_add_roots(struct explanation *explanation,
                                                     struct frame_context *frame, unsigned side,
                                                     const struct root_causes *roots)
 {
     struct described_cause culprit = {0};
     for (const struct root_cause *root = roots->list; root < roots->list + roots->count; root++) {
+        const char *name = explanation_name_owner(frame, side, *root);
         if (root->reason == REASON_NONE) {
-            explanation_add(explanation, problems_describe_impairment(frame, side, root->component,
-                                                                      root->impairment));
+            explanation_add(explanation,
+                            problems_describe_impairment(frame, name, root->impairment));
+            continue;
+        }
+        if (root_cause_is_saturation(*root)) {
+            explanation_add(explanation, fact_text_describe_reason(frame, side, root->component,
+                                                                   name, root->reason));
             continue;
         }
 
@@ -99,9 +113,9 @@ static void explanation_add_consequence(struct explanation *explanation,
                                 (frame->exploring && recorded.reason == REASON_POOL &&
                                  part_is_user(recorded.component));
     } else if (format && !part_is_user(recorded.component)) {
-        explanation_add(explanation, frame_context_print(
-                                         frame, format,
-                                         problems_name_component(frame, side, recorded.component)));
+        const struct root_cause consequence = {recorded.component, .reason = recorded.reason};
+        const char *name = explanation_name_owner(frame, side, consequence);
+        explanation_add(explanation, frame_context_print(frame, format, name));
     }
 }
 
@@ -162,7 +176,6 @@ struct explanation explanation_make(struct frame_context *frame, unsigned side,
     if (client && culprit.component)
         explanation_add(&explanation, explanation_describe_missed_failover(frame, side, client,
                                                                            culprit.component));
-
     if (client && !is_hidden && explanation_needs_traffic(&roots, recorded))
         explanation_add(&explanation, explanation_describe_traffic(frame, side));
 

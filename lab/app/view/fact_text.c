@@ -70,11 +70,26 @@ static const char *fact_text_choose_thread_format(const struct look *snapshot,
     return fact_reason_formats[REASON_THREADS].in[language];
 }
 
+const char *fact_text_describe_reason(struct frame_context *frame, unsigned side,
+                                      const struct part *component, const char *name,
+                                      enum failure_reason reason)
+{
+    const enum language language = frame->model->language;
+    const char *format = fact_reason_formats[reason].in[language];
+    if (reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
+        format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
+    else if (reason == REASON_POOL && part_is_user(component) && !frame->exploring)
+        format = tr(language, "Requests queue for the connections of %s.",
+                    "%s의 커넥션이 모자라 요청이 대기합니다.");
+    else if (reason == REASON_THREADS)
+        format = fact_text_choose_thread_format(frame->looks[side], component, language);
+    return problems_capitalize(frame, frame_context_print(frame, format, name));
+}
+
 /* `is_over` tells whether the component has recovered since the cause was recorded. */
 static struct described_cause fact_text_word_cause(struct frame_context *frame, unsigned side,
                                                    struct failure_cause cause, bool *is_over)
 {
-    enum language language = frame->model->language;
     const struct part *component = look_part_id(frame->looks[side], cause.component);
     *is_over = false;
     if (cause.reason == REASON_NONE || !component || component->hides)
@@ -84,21 +99,12 @@ static struct described_cause fact_text_word_cause(struct frame_context *frame, 
     if (state)
         return (struct described_cause){state, REASON_UNAVAILABLE, component};
 
-    const char *format = fact_reason_formats[cause.reason].in[language];
-    if (cause.reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
-        format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
-    else if (cause.reason == REASON_POOL && part_is_user(component) && !frame->exploring)
-        format = tr(language, "Requests queue for the connections of %s.",
-                    "%s의 커넥션이 모자라 요청이 대기합니다.");
-    else if (cause.reason == REASON_THREADS)
-        format = fact_text_choose_thread_format(frame->looks[side], component, language);
-    else
-        *is_over = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION ||
-                   cause.reason == REASON_LOADING;
-
-    const char *sentence =
-        frame_context_print(frame, format, problems_name_component(frame, side, component));
-    return (struct described_cause){problems_capitalize(frame, sentence), cause.reason, component};
+    *is_over = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_LOADING ||
+               (cause.reason == REASON_PARTITION && !fact_text_is_cut_off(frame, side, component));
+    const char *name = problems_name_component(frame, side, component);
+    return (struct described_cause){
+        fact_text_describe_reason(frame, side, component, name, cause.reason), cause.reason,
+        component};
 }
 
 struct described_cause fact_text_choose_cause(struct frame_context *frame, unsigned side,

@@ -13,6 +13,10 @@ struct described_cause {
     const struct part *component;
 };
 
+/* Words a reason of a running component, which the sentence calls `name`. */
+const char *fact_text_describe_reason(struct frame_context *frame, unsigned side,
+                                      const struct part *component, const char *name,
+                                      enum failure_reason reason);
 /* Describes the cause of a client's failures, or else that of its queue. */
 struct described_cause fact_text_choose_cause(struct frame_context *frame, unsigned side,
                                               struct failure_cause of_failures,

@@ -39,10 +39,9 @@ static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
     [IMPAIRMENT_ROW_LOCKS] = {{"Transactions in %s wait for each other's locks.",
                                "%s에서 트랜잭션들이 서로의 락을 기다립니다."}}};
 
-const char *problems_describe_impairment(struct frame_context *frame, unsigned side,
-                                         const struct part *process, enum impairment impairment)
+const char *problems_describe_impairment(struct frame_context *frame, const char *name,
+                                         enum impairment impairment)
 {
     const char *format = impairment_formats[impairment].in[frame->model->language];
-    return problems_capitalize(
-        frame, frame_context_print(frame, format, problems_name_component(frame, side, process)));
+    return problems_capitalize(frame, frame_context_print(frame, format, name));
 }

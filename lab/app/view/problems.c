@@ -114,8 +114,9 @@ bool problems_use_role_names(const struct frame_context *frame)
 
 const char *problems_capitalize(struct frame_context *frame, const char *sentence)
 {
-    return strncmp(sentence, "the ", 4) == 0 ? frame_context_print(frame, "T%s", sentence + 1)
-                                             : sentence;
+    if (strncmp(sentence, "the ", 4) != 0 && strncmp(sentence, "each ", 5) != 0)
+        return sentence;
+    return frame_context_print(frame, "%c%s", sentence[0] - 'a' + 'A', sentence + 1);
 }
 
 static const char *name_replication_role(const struct problem_survey *survey,
@@ -492,8 +493,9 @@ static void survey_impairments(struct problem_survey *survey)
                 process->machine == listed_host || impairment == IMPAIRMENT_STANDBY_WAIT)
                 continue;
             listed_host = process->machine;
-            add_problem_sentence(survey, problems_describe_impairment(survey->frame, survey->side,
-                                                                      process, impairment));
+            add_problem_sentence(
+                survey, problems_describe_impairment(survey->frame,
+                                                     name_in_picture(survey, process), impairment));
         }
     }
 }

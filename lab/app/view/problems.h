@@ -21,8 +21,8 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
  * state. Returns NULL if it is ready. */
 const char *problems_describe_process(struct frame_context *frame, unsigned side,
                                       const struct part *component);
-const char *problems_describe_impairment(struct frame_context *frame, unsigned side,
-                                         const struct part *process, enum impairment impairment);
+const char *problems_describe_impairment(struct frame_context *frame, const char *name,
+                                         enum impairment impairment);
 /* Returns whether a store that is ready was promoted in place of this one. */
 bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store);
 /* Returns a name such as "chat-1", "Redis" or "the old master". */

@@ -317,6 +317,27 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
     return root_cause_conclude(&search);
 }
 
+bool root_cause_affects_each_server(const struct look *snapshot, struct root_cause cause)
+{
+    int count = 0;
+    if (cause.component->kind != KIND_SERVER || !root_cause_is_saturation(cause))
+        return false;
+
+    for (const struct part *server = snapshot->parts;
+         server < snapshot->parts + snapshot->part_count; server++) {
+        if (server->kind != KIND_SERVER || server->awaited)
+            continue;
+
+        const uint32_t impairments = server->impairments.harmful | server->impairments.suspected;
+        if (cause.reason == REASON_NONE && !(impairments & IMPAIRMENT_BIT(cause.impairment)))
+            return false;
+        if (cause.reason != REASON_NONE && root_cause_find_full_pool(server) != cause.reason)
+            return false;
+        count++;
+    }
+    return count > 1;
+}
+
 bool root_cause_has_traffic_doubled(const struct look *snapshot)
 {
     const struct status_history *history = &snapshot->tracks.status;

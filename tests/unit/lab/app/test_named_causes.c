@@ -69,6 +69,9 @@ struct claim {
 static bool names_process(const char *sentence, const struct part *process)
 {
     const char *name = problems_name_component(&frame, 0, process);
+    if (process->kind == KIND_SERVER && strstr(sentence, "ach server"))
+        return true;
+
     for (const char *at = sentence; *at; at++)
         if (strncasecmp(at, name, strlen(name)) == 0 && strchr(" ,.'", at[strlen(name)]) &&
             (at == sentence || at[-1] == ' '))

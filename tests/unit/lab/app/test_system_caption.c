@@ -71,6 +71,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "Every request is failing."},
         {SCENARIO_SHOP, "burn redis-1 100%;run 3", "Another process competes for Redis's CPU.",
          "Requests are succeeding."},
+        {TWO_SERVERS, "set users rate=600/s connections=1000;run 4",
+         "Each server's CPU is saturated.", NULL},
         {TWO_SERVERS, "kill b;run 12", "b is down. a's CPU is saturated.", NULL},
         {QUEUE, "set users rate=2000/s;run 8",
          "MySQL's CPU is saturated. As a result, the server's pool is exhausted.", NULL},
