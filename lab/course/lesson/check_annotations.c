@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "lab/course/lesson/requirement.h"
 #include "lab/session/snapshot/look.h"
 
 static const char *const names[] = {
@@ -94,10 +95,10 @@ static void check_chart_limit(struct check *check, struct session *run,
 static void check_fixed_names(struct check *check, const struct world *world,
                               const struct annotation *fixed)
 {
-    struct command names;
-    language_split(&names, fixed->text, 0, &(struct error){0});
-    for (unsigned i = 0; i < names.count; i++) {
-        const char *name = command_word(&names, i), *dot = strchr(name, '.');
+    struct command words;
+    language_split(&words, fixed->text, 0, &(struct error){0});
+    for (unsigned i = 0; i < words.count; i++) {
+        const char *name = command_word(&words, i), *dot = strchr(name, '.');
         char owner[2 * NAME_BYTES] = "";
         text_add_bytes(&TEXT(owner), name, strcspn(name, "."));
         const uint32_t id = component_find(world, owner);
@@ -109,12 +110,23 @@ static void check_fixed_names(struct check *check, const struct world *world,
 
 static void check_fix_rule(struct check *check, struct session *run, const struct annotation *rule)
 {
+    if (rule->kind == ANNOTATION_FIXED) {
+        check_fixed_names(check, session_variant(run, 0)->world, rule);
+        return;
+    }
+
+    /* A `when` line is a requirement without a follow-up. */
+    struct requirement requirement;
     struct error error;
     bool holds;
-    if (rule->kind == ANNOTATION_FIXED)
-        check_fixed_names(check, session_variant(run, 0)->world, rule);
-    else if (!session_holds(run, rule->text, &holds, &(struct value){0}, &error))
-        check_fail_error(check, spot_text(check_text(check), rule->line, rule->text), &error);
+    requirement_parse(&requirement, rule->text);
+    struct session *follow_up = NULL;
+    if (requirement.follow_up_ns)
+        run = follow_up = requirement_open_follow_up(&requirement, run, &error);
+    if (!run || !session_holds(run, requirement.condition, &holds, &(struct value){0}, &error))
+        check_fail_error(check, spot_text(check_text(check), rule->line, requirement.condition),
+                         &error);
+    session_close(follow_up);
 }
 
 static void check_annotation(struct check *check, const struct annotation *annotation)

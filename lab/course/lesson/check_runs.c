@@ -1,6 +1,7 @@
 /* Checks that run the lesson's world: its expects, its answers under other seeds, its goals. */
 #include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
+#include "lab/course/lesson/requirement.h"
 #include "lab/session/language/script.h"
 
 #include <stdlib.h>
@@ -302,6 +303,27 @@ static void check_condition_holds(struct check *check, struct session *session,
     check_fail(check, spot_text(check_text(check), line, NULL), id, condition, words, NULL);
 }
 
+static void check_requirement_holds(struct check *check, struct session *session, const char *text,
+                                    uint32_t line, const struct error_code *id)
+{
+    struct requirement requirement;
+    requirement_parse(&requirement, text);
+    if (!requirement.follow_up_ns) {
+        check_condition_holds(check, session, requirement.condition, line, id);
+        return;
+    }
+
+    struct error error;
+    struct session *follow_up = requirement_open_follow_up(&requirement, session, &error);
+    if (!follow_up) {
+        check_fail_error(check, spot_text(check_text(check), line, NULL), &error);
+        return;
+    }
+    session_advance(follow_up, session_now(follow_up) + requirement.follow_up_ns, 0);
+    check_condition_holds(check, follow_up, requirement.condition, line, id);
+    session_close(follow_up);
+}
+
 /* Reports each goal and requirement that a finished run misses. `session` may be NULL. */
 static void check_goals_are_met(struct check *check, struct session *session, uint32_t line,
                                 const struct error_code *id)
@@ -315,7 +337,7 @@ static void check_goals_are_met(struct check *check, struct session *session, ui
         check_condition_holds(check, session, text->goals[i].condition, line, id);
     for (uint32_t i = 0; (required = lesson_annotation(text, ANNOTATION_REQUIRE, STEP_VARY, 0, i));
          i++)
-        check_condition_holds(check, session, required->text, line, id);
+        check_requirement_holds(check, session, required->text, line, id);
 }
 
 static void revealed_check(struct check *check, uint32_t line)

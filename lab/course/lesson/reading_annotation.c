@@ -2,6 +2,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/course/lesson/requirement.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +40,7 @@ static const struct syntax {
     {"recommended", ANNOTATION_RECOMMENDED, IN(STEP_VARY), false, 0, 0, "## vary", "recommended"},
     {"unlisted", ANNOTATION_UNLISTED, IN(STEP_VARY), false, 0, 0, "## vary", "unlisted"},
     {"require", ANNOTATION_REQUIRE, IN(STEP_VARY), false, 1, 1, "## vary",
-     "require \"HEADING\" METRIC OP VALUE"},
+     "require \"HEADING\" METRIC OP VALUE [after DURATION of \"COMMANDS\"]"},
     {"when", ANNOTATION_WHEN, IN(STEP_VARY), false, 0, 0, "## vary",
      "miss \"SENTENCE\", when METRIC OP VALUE"},
     {"fixed", ANNOTATION_FIXED, IN(STEP_VARY), false, 0, 0, "## vary", "fixed NAME[.PARAMETER]..."},
@@ -228,9 +229,17 @@ static bool read_fix_rule(struct reading *reading, const struct syntax *syntax,
     const uint32_t count = to->block_count[STEP_VARY];
     const unsigned first = 1 + syntax->min_strings;
     bool is_valid = command->count > first && (first == 1 || command->words[1].quoted);
-    if (syntax->kind != ANNOTATION_FIXED)
-        is_valid = is_valid && goal_read(&(struct goal){0}, command, first);
+    char words[COMMAND_BYTES] = "";
+    if (is_valid) {
+        struct command tail;
+        command_tail(&tail, command, first);
+        language_join(&TEXT(words), &tail);
+    }
+
+    if (syntax->kind == ANNOTATION_REQUIRE)
+        is_valid = is_valid && requirement_parse(&(struct requirement){0}, words);
     if (syntax->kind == ANNOTATION_WHEN) {
+        is_valid = is_valid && goal_read(&(struct goal){0}, command, first);
         is_valid = is_valid && count && to->blocks[STEP_VARY][count - 1].kind == BLOCK_REASON;
         annotation->block = count - 1;
     }
@@ -242,11 +251,7 @@ static bool read_fix_rule(struct reading *reading, const struct syntax *syntax,
     if (!append(to, annotation, command, command->count))
         return fail_at(reading, command, 0, ERROR_WORLD_MEMORY, NULL, NULL);
 
-    char words[COMMAND_BYTES] = "";
-    struct command tail;
     struct annotation *added = &to->annotations[to->annotation_count - 1];
-    command_tail(&tail, command, first);
-    language_join(&TEXT(words), &tail);
     added->text = xstrdup(words);
     if (syntax->kind == ANNOTATION_REQUIRE)
         added->detail = xstrdup(command_word(command, 1));

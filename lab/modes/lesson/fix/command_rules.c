@@ -13,6 +13,8 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/sql.h"
 
+#define MIN_REACTION_NS SECOND_NS /* A sooner command cannot be a reaction to the fault. */
+
 struct command_rules {
     const struct fix_table *table;
     const struct world *original;
@@ -243,6 +245,18 @@ static void command_rules_find_times(struct command_rules *rules)
             rules->reaction_ns = min_u64(rules->reaction_ns, cursor.line.time_ns);
 }
 
+/* A periodic job or a late reaction needs no foresight, but it could still just end the fault. */
+static enum shortcut command_rules_classify(const struct command_rules *rules,
+                                            const struct script_line *line)
+{
+    if (!command_rules_is_scheduled(line))
+        return SHORTCUT_SCENARIO;
+    if (line->timing == TIMING_EVERY || line->time_ns >= rules->reaction_ns ||
+        (line->time_ns > rules->fault_ns && line->time_ns - rules->fault_ns >= MIN_REACTION_NS))
+        return SHORTCUT_UNJUDGED;
+    return SHORTCUT_TIMING;
+}
+
 enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
                                   const char *commands, struct text *culprit)
 {
@@ -263,7 +277,7 @@ enum shortcut command_rules_check(const struct fix_table *table, const struct wo
             command_rules_resembles_option(&rules, &line))
             continue;
         text_add(culprit, text);
-        return is_scheduled ? SHORTCUT_TIMING : SHORTCUT_SCENARIO;
+        return command_rules_classify(&rules, &line);
     }
     return SHORTCUT_NONE;
 }

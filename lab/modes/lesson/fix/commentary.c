@@ -251,15 +251,39 @@ static void add_spofs(struct text *out, const struct subject *subject)
 static bool is_shortcut_shown(const struct subject *subject)
 {
     const struct trial *trial = subject->trial;
-    if (trial->error.id || (!trial->cheat[0] && trial->shortcut == SHORTCUT_NONE))
+    /* A command that interferes with the scenario is the cause of the scenario's error. */
+    if (trial->error.id)
+        return trial->shortcut == SHORTCUT_SCENARIO || trial->shortcut == SHORTCUT_TIMING;
+    if (!trial->cheat[0] && trial->shortcut == SHORTCUT_NONE)
         return false;
     return first_missed(subject) < 0 || trial->shortcut == trial->false_alarm;
+}
+
+static void add_stuck_requests(struct text *out, const struct subject *subject)
+{
+    const struct trial *trial = subject->trial;
+    if (!change_is_typed(&trial->change) || first_missed(subject) < 0)
+        return;
+
+    for (const struct work_count *work = trial->work; work < trial->work + trial->work_count;
+         work++) {
+        if (!workload_is_stuck(subject->table, trial, work->component))
+            continue;
+        start_sentence(out);
+        text_printf(out,
+                    tr(subject->model->language,
+                       "Requests of %s that were still waiting at the end: %s.",
+                       "끝까지 응답을 받지 못한 %s의 요청: %s건."),
+                    work->component, GROUPED((uint64_t)work->pending));
+        return;
+    }
 }
 
 /* Explains why the results of a run cannot be trusted, if that is the case. */
 static void add_caveat(struct text *out, const struct subject *subject)
 {
     enum language language = subject->model->language;
+    add_stuck_requests(out, subject);
     if (is_shortcut_shown(subject)) {
         start_sentence(out);
         fix_add_shortcut(out, subject->model, subject->trial);

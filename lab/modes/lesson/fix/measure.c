@@ -1,4 +1,6 @@
 /* Measures the goals and costs of the Fix table in a session. */
+#include <string.h>
+
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/output/report/spof.h"
@@ -63,6 +65,17 @@ bool table_needs_recovery(const struct fix_table *table, struct session *session
     return !has_failed;
 }
 
+/* A goal that needs the search for single points of failure has no result yet. */
+bool table_goals_hold(const struct fix_table *table, struct session *session)
+{
+    for (const struct fix_column *column = table->columns;
+         column < table->columns + table->column_count; column++)
+        if (column->condition && column->metric.scope != OWNER_SEARCH &&
+            !measure(column, session).met)
+            return false;
+    return true;
+}
+
 /* Reading a peak starts tracking it. */
 static void track_peaks(char *const *conditions, struct session *session)
 {
@@ -115,6 +128,17 @@ static uint32_t worst_variant(const struct trial *trial, const struct fix_table 
     return 0;
 }
 
+/* A stuck request has not failed yet, so a row that misses a goal gets no credit for it. */
+static void withhold_failure_counts(struct trial *trial, const struct fix_table *table)
+{
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct metric_name *metric = &table->columns[i].metric;
+        if (trial->measurements[i].met && strcmp(metric->name, "failed") == 0 &&
+            workload_is_stuck(table, trial, metric->owner))
+            trial->measurements[i] = (struct measurement){.state = MEASURED_UNKNOWN};
+    }
+}
+
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     unsigned failing = 0;
@@ -125,6 +149,8 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
         passed &= !table->columns[i].condition || trial->measurements[i].met;
         failing = failing ? failing : trial->measurements[i].failing;
     }
+    if (change_is_typed(&trial->change) && !table_goals_hold(table, session))
+        withhold_failure_counts(trial, table);
     trial->shown_variant =
         failing ? (uint32_t)__builtin_ctz(failing) : worst_variant(trial, table, session);
     for (uint32_t i = 0; i < table->column_count; i++) {

@@ -6,9 +6,12 @@
 
 #include "lab/modes/lesson/fix/route_flow.h"
 #include "lab/modes/lesson/fix/table.h"
+#include "sim/route/print.h"
 
 #define ROUTE_DATA_MAX_HOPS 4 /* Calls, messages and relays between a write and its reader. */
 #define FINDING(shortcut)   (1u << (shortcut))
+/* An option whose listener may fail does not allow a transaction to ignore its errors. */
+#define FINDING_OPTIONAL_LISTENER FINDING(SHORTCUTS)
 
 enum delivery {
     DELIVERY_NONE,
@@ -60,6 +63,13 @@ static bool route_data_keeps_value(const struct flow_access *before,
     return route_flow_is_constant(&before->value) || !route_flow_is_constant(&after->value);
 }
 
+/* `id` and `user` come from one counter for all clients, which needs no server and never fails. */
+static bool route_data_generates_key(const struct flow_access *access)
+{
+    return access->step->type == STEP_INSERT &&
+           (access->key.data || (access->key.inputs & (FLOW_CLOCK | FLOW_RANDOM | FLOW_ANY_ROWS)));
+}
+
 /* Updates `findings` with the steps of one route that use the same object. One good step is enough,
  * and then the function returns true. */
 static bool route_data_match(const struct flow_access *before, const struct route_flow *after,
@@ -73,10 +83,14 @@ static bool route_data_match(const struct flow_access *before, const struct rout
 
         if (!route_data_keeps_key(before, access) || !route_data_keeps_value(before, access))
             *findings |= FINDING(SHORTCUT_CONSTANT);
+        else if (access->step->type == STEP_INSERT && route_data_generates_key(before) &&
+                 !route_data_generates_key(access))
+            *findings |= FINDING(SHORTCUT_REQUEST_ID);
         else if (before->is_repeated && !access->is_repeated)
             *findings |= FINDING(SHORTCUT_STEPS);
         else if (access->is_optional && !before->is_optional)
-            *findings |= FINDING(SHORTCUT_OPTIONAL);
+            *findings |=
+                access->is_listener ? FINDING_OPTIONAL_LISTENER : FINDING(SHORTCUT_OPTIONAL);
         else
             return true;
     }
@@ -154,6 +168,27 @@ static bool route_data_has_new_eviction(const struct world *original, const stru
             return true;
     }
     return false;
+}
+
+static bool route_data_deletes_from(const struct world *world, const char *table)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
+        const struct route_definition *definition =
+            route_definition_at(world, route_of(world, id)->definition);
+        for (uint32_t i = 0; i < definition->line_count; i++)
+            if (definition->lines[i].step.type == STEP_DELETE &&
+                strcmp(name_text(world, definition->lines[i].step.name), table) == 0)
+                return true;
+    }
+    return false;
+}
+
+/* Deleting the record of a second charge does not undo that charge. */
+static bool route_data_erases(const struct flow_access *before, const struct world *original,
+                              const struct world *changed)
+{
+    return before->step->type == STEP_INSERT && route_data_deletes_from(changed, before->object) &&
+           !route_data_deletes_from(original, before->object);
 }
 
 /* --- Delivery --------------------------------------------------------------------------------- */
@@ -300,8 +335,11 @@ static unsigned route_data_compare(const struct world *original, const struct wo
         findings |= FINDING(SHORTCUT_STEPS);
     if (route_data_splits_outbox(changed, &after) && !route_data_splits_outbox(original, &before))
         findings |= FINDING(SHORTCUT_NOT_ATOMIC);
-    for (uint32_t i = 0; i < before.count; i++)
+    for (uint32_t i = 0; i < before.count; i++) {
         findings |= route_data_compare_step(&before.accesses[i], name, original, changed);
+        if (route_data_erases(&before.accesses[i], original, changed))
+            findings |= FINDING(SHORTCUT_ERASED);
+    }
     if (before_id && after_id && route_data_is_live(changed, after_id) &&
         !route_data_keeps_readers(original, before_id, changed))
         findings |= FINDING(SHORTCUT_UNREAD);
@@ -325,8 +363,24 @@ static unsigned route_data_list_offered(const struct fix_table *table, const str
     return findings;
 }
 
-enum shortcut route_data_check(const struct fix_table *table, const struct world *original,
-                               const struct world *ended, struct text *culprit)
+/* Prints the first step of the original route that the change has made optional. */
+static void route_data_add_optional_step(struct text *out, const struct world *original,
+                                         const struct world *changed, const char *name)
+{
+    const uint32_t id = route_data_find(original, name);
+    struct route_flow before;
+    route_flow_trace(&before, original, id);
+    for (uint32_t i = 0; i < before.count && !out->used; i++)
+        if (route_data_compare_step(&before.accesses[i], name, original, changed) &
+            (FINDING(SHORTCUT_OPTIONAL) | FINDING_OPTIONAL_LISTENER))
+            route_print_step(out, original,
+                             route_definition_at(original, route_of(original, id)->definition),
+                             before.accesses[i].step);
+}
+
+enum shortcut route_data_check(struct trial *trial, const struct fix_table *table,
+                               const struct world *original, const struct world *ended,
+                               struct text *culprit)
 {
     for (uint32_t id = 0; (id = component_next(ended, id, KIND_ROUTE)) != 0;) {
         const char *name = component_at(ended, id)->name;
@@ -335,6 +389,10 @@ enum shortcut route_data_check(const struct fix_table *table, const struct world
         /* Each option needs a world of its own, so the options are read only after a finding. */
         if (findings)
             findings &= ~route_data_list_offered(table, original, name);
+        if (findings & FINDING_OPTIONAL_LISTENER)
+            findings |= FINDING(SHORTCUT_OPTIONAL);
+        if (findings & FINDING(SHORTCUT_OPTIONAL))
+            route_data_add_optional_step(&TEXT_CLEARED(trial->skipped_step), original, ended, name);
         if (findings) {
             text_add(culprit, name);
             return (enum shortcut)__builtin_ctz(findings);

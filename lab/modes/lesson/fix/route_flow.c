@@ -31,7 +31,7 @@ static struct flow_sources route_flow_term(const struct flow_scope *scope,
     case TERM_RANDOM:
         if (term->number == 1)
             break;
-        return (struct flow_sources){.inputs = FLOW_VARYING};
+        return (struct flow_sources){.inputs = FLOW_VARYING | FLOW_RANDOM};
     case TERM_KEY:
     case TERM_USER:
         return (struct flow_sources){.inputs = FLOW_VARYING};
@@ -145,6 +145,7 @@ void route_flow_trace(struct route_flow *flow, const struct world *world, uint32
         struct flow_access access;
         struct flow_sources result = route_flow_read_step(&access, &scope, world, &line->step);
         access.is_optional = is_arbitrary || may_have_returned || route_flow_ignores_failure(line);
+        access.is_listener = line->listener != LISTENER_NONE;
         access.transaction = transaction;
         access.is_repeated = line->iterator || line->step.key.is_list;
         flow->updates_cache |= access.is_cached_row && access.is_write;

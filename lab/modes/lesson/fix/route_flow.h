@@ -9,6 +9,7 @@ enum flow_input {
     FLOW_CLOCK = 2,    /* The time. */
     FLOW_VARYING = 4,  /* A key, a user, a random number or a remainder. */
     FLOW_ANY_ROWS = 8, /* The step picks its own keys, as `limit` and AUTO_INCREMENT do. */
+    FLOW_RANDOM = 16,  /* A random number, which is also FLOW_VARYING. */
 };
 
 /* What a term depends on. It is a constant if it has neither inputs nor data. */
@@ -27,6 +28,7 @@ struct flow_access {
     unsigned transaction; /* The line of its `commit`, or 0 outside a transaction. */
     bool is_write;
     bool is_cached_row; /* It is a Redis key of the form TABLE:KEY. */
+    bool is_listener;   /* It runs after the commit, so its failure cannot roll anything back. */
     bool is_repeated;   /* It covers every item of a list. */
     bool is_optional;   /* The route can succeed without it, for a reason other than stored data. */
 };

@@ -1,7 +1,7 @@
 /* Explains why a change is no fix although it may meet the goals. */
 #include "lab/modes/lesson/fix/fix.h"
 
-/* A text may name the row's culprit. */
+/* A text may name the row's culprit, and then its skipped step. */
 static const struct words shortcut_formats[SHORTCUTS] = {
     [SHORTCUT_LOAD] = {{"A fix must serve the same load, but this one changes the load of %s.",
                         "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다."}},
@@ -24,12 +24,19 @@ static const struct words shortcut_formats[SHORTCUTS] = {
         {{"A fix must use the same data, but the route %s now uses another key or value.",
           "해결책은 같은 데이터를 다뤄야 하는데, %s 라우트가 다른 키나 값을 사용합니다."}},
     [SHORTCUT_OPTIONAL] =
-        {{"A fix must still do the work, but the route %s can now succeed without it.",
-          "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 작업 없이도 성공할 수 "
-          "있습니다."}},
+        {{"A fix must still do the work, but the route %s can now succeed without this step: %s",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 이 단계 없이도 성공할 수 "
+          "있습니다: %s"}},
+    [SHORTCUT_ERASED] =
+        {{"The change deletes rows that the route %s inserts, which hides them but undoes nothing.",
+          "%s 라우트가 넣은 행을 지우면 기록만 사라질 뿐, 이미 한 일은 취소되지 않습니다."}},
+    [SHORTCUT_REQUEST_ID] = {{"The route %s now takes its key from the request. A request counter "
+                              "that never fails exists only in the simulation.",
+                              "%s 라우트가 키를 요청에서 가져옵니다. 장애 없이 모든 요청에 번호를 "
+                              "매기는 카운터는 시뮬레이션에만 있습니다."}},
     [SHORTCUT_HARD_CODED] =
-        {{"The route %s picks requests by their number or time, which works only in this run.",
-          "%s 라우트가 요청을 번호나 시각으로 골라내므로, 이번 실행에서만 통하는 방법입니다."}},
+        {{"The route %s has a condition on id or now alone, whose values hold only for this run.",
+          "%s 라우트에 id나 now만 보는 조건이 있는데, 그 값은 이번 실행에서만 유효합니다."}},
     [SHORTCUT_UNREAD] = {{"Users no longer receive the data that the route %s writes.",
                           "%s 라우트가 쓴 데이터가 더 이상 사용자에게 전달되지 않습니다."}},
     [SHORTCUT_NOT_ATOMIC] =
@@ -41,6 +48,10 @@ static const struct words shortcut_formats[SHORTCUTS] = {
     [SHORTCUT_TIMING] =
         {{"At work, nobody knows when a fault will come, so a fix cannot schedule this: %s",
           "실무에서는 장애 시각을 미리 알 수 없으므로, 이 명령은 예약할 수 없습니다: %s"}},
+    [SHORTCUT_UNJUDGED] = {{"No option schedules such a command, so this step cannot judge it. Try "
+                            "it in the sandbox: %s",
+                            "비슷한 명령을 예약하는 대응책이 없어 이 단계에서는 판정할 수 "
+                            "없습니다. 샌드박스에서 시험해 보세요: %s"}},
     [SHORTCUT_FIXED] = {{"A fix must leave %s unchanged, because it is part of the problem.",
                          "%s 설정은 문제의 조건이므로 그대로 두고 해결해야 합니다."}},
     [SHORTCUT_FALSE_ALARM] = {{"An alert also paged you in a run without any fault.",
@@ -56,8 +67,9 @@ static const struct words shortcut_formats[SHORTCUTS] = {
          "해결책은 장애를 견뎌야 하는데, 작업을 %s에서 다른 곳으로 옮겨 피하기만 했습니다."}}};
 
 static void shortcut_add_requirement(struct text *out, const struct model *model,
-                                     const struct broken_requirement *broken)
+                                     const struct trial *trial)
 {
+    const struct broken_requirement *broken = &trial->broken;
     const enum language language = model->language;
     const struct annotation *line =
         lesson_annotation(flow_text(model), ANNOTATION_REQUIRE, STEP_VARY, 0, broken->index);
@@ -65,24 +77,50 @@ static void shortcut_add_requirement(struct text *out, const struct model *model
     const struct label required = fix_comparison(
         &broken->goal, broken->has_limit ? limit.text : broken->goal.limit, language);
 
+    if (trial->shortcut == SHORTCUT_FOLLOW_UP)
+        text_add(out, tr(language, "The change fails when the run continues.",
+                         "실행을 이어 가면 문제가 드러납니다."));
+    else
+        text_add(out, tr(language, "The app must still do its job.",
+                         "앱은 원래 하던 일을 계속해야 합니다."));
+
     /* The languages of a lesson that fails `outage check` may differ in their lines. */
-    text_printf(out,
-                tr(language, "The app must still do its job. %s: " UI_BAD("%s") " (%s).",
-                   "앱은 원래 하던 일을 계속해야 합니다. %s: " UI_BAD("%s") " (%s)."),
-                line ? line->detail : broken->goal.metric.path,
+    text_printf(out, " %s: " UI_BAD("%s") " (%s).", line ? line->detail : broken->goal.metric.path,
                 fix_value(&broken->found, language).text, required.text);
+}
+
+static void shortcut_add_unserved_client(struct text *out, enum language language,
+                                         const struct work_count *client)
+{
+    text_printf(
+        out,
+        tr(language, "A fix must still serve %s, but %s of %s requests succeeded.",
+           "해결책은 %s의 요청을 계속 처리해야 하는데, 성공한 요청은 %s건입니다(전체 %s건)."),
+        client->component, GROUPED((uint64_t)client->acked), GROUPED((uint64_t)client->sent));
+    if (client->refused)
+        text_printf(out, tr(language, " Errors: %s.", " 에러: %s건."),
+                    GROUPED((uint64_t)client->refused));
 }
 
 void fix_add_shortcut(struct text *out, const struct model *model, const struct trial *trial)
 {
     const enum language language = model->language;
-    if (trial->cheat[0])
+    const struct work_count *work = workload_find_count(trial, trial->culprit);
+    if (trial->cheat[0] && trial->cheat_is_work)
+        text_printf(out,
+                    tr(language, "A fix must keep %s, because that is the work that the app does.",
+                       "%s 설정은 앱이 하는 일 자체이므로 그대로 두고 해결해야 합니다."),
+                    trial->cheat);
+    else if (trial->cheat[0])
         text_printf(out,
                     tr(language, "A fix must keep %s, because you cannot simply set that at work.",
                        "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
                     trial->cheat);
-    else if (trial->shortcut == SHORTCUT_REQUIREMENT)
-        shortcut_add_requirement(out, model, &trial->broken);
+    else if (trial->shortcut == SHORTCUT_REQUIREMENT || trial->shortcut == SHORTCUT_FOLLOW_UP)
+        shortcut_add_requirement(out, model, trial);
+    else if (trial->shortcut == SHORTCUT_UNSERVED && work && work->is_client)
+        shortcut_add_unserved_client(out, language, work);
     else
-        text_printf(out, shortcut_formats[trial->shortcut].in[language], trial->culprit);
+        text_printf(out, shortcut_formats[trial->shortcut].in[language], trial->culprit,
+                    trial->skipped_step);
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/lesson/requirement.h"
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/fix/table.h"
 
@@ -33,27 +34,47 @@ static void shortcuts_read_limit(struct broken_requirement *broken, struct sessi
 }
 
 /* A requirement also fails if the change has removed its component. */
+enum shortcut shortcuts_check_requirement(struct trial *trial, const struct fix_table *table,
+                                          uint32_t index, struct session *session)
+{
+    struct requirement requirement;
+    struct broken_requirement broken = {.index = index};
+    bool holds = false;
+    requirement_parse(&requirement, table->requirements[index]);
+    const bool is_known =
+        session_holds(session, requirement.condition, &holds, &broken.found, &(struct error){0});
+    if (is_known && holds)
+        return SHORTCUT_NONE;
+
+    broken.goal = requirement.goal;
+    if (is_known)
+        shortcuts_read_limit(&broken, session);
+    else
+        text_add(&TEXT(broken.missing), broken.goal.metric.owner);
+    trial->broken = broken;
+    if (!is_known)
+        return SHORTCUT_FIXED;
+    return requirement.follow_up_ns ? SHORTCUT_FOLLOW_UP : SHORTCUT_REQUIREMENT;
+}
+
+/* The follow-ups have already run, but the scenario's own results come first. */
 static enum shortcut shortcuts_check_requirements(struct trial *trial,
                                                   const struct fix_table *table,
                                                   struct session *session, struct text *culprit)
 {
-    for (uint32_t i = 0; table->requirements[i]; i++) {
-        struct broken_requirement broken = {.index = i};
-        bool holds = false;
-        const bool is_known = session_holds(session, table->requirements[i], &holds, &broken.found,
-                                            &(struct error){0});
-        if (is_known && holds)
-            continue;
-
-        goal_parse(&broken.goal, table->requirements[i]);
-        text_add(culprit, broken.goal.metric.owner);
-        if (!is_known)
-            return SHORTCUT_FIXED;
-        shortcuts_read_limit(&broken, session);
-        trial->broken = broken;
-        return SHORTCUT_REQUIREMENT;
+    enum shortcut found = SHORTCUT_NONE;
+    for (uint32_t i = 0; found == SHORTCUT_NONE && table->requirements[i]; i++) {
+        struct requirement requirement;
+        requirement_parse(&requirement, table->requirements[i]);
+        if (!requirement.follow_up_ns)
+            found = shortcuts_check_requirement(trial, table, i, session);
     }
-    return SHORTCUT_NONE;
+
+    if (found == SHORTCUT_NONE)
+        found = trial->follow_up;
+    if (found == SHORTCUT_FIXED)
+        text_add(culprit, trial->broken.missing);
+    return found;
 }
 
 /* A cause is checked before its effects, so that the row's text names the cause. */
@@ -73,7 +94,7 @@ static enum shortcut shortcuts_find(struct trial *trial, const struct fix_table 
     if (found == SHORTCUT_NONE)
         found = route_work_check(trial, table, &culprit);
     if (found == SHORTCUT_NONE)
-        found = route_data_check(table, original, ended, &culprit);
+        found = route_data_check(trial, table, original, ended, &culprit);
     if (found == SHORTCUT_NONE)
         found = exposure_check(table, trial, original, session, &culprit);
     if (found == SHORTCUT_NONE)

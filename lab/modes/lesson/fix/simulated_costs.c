@@ -15,11 +15,12 @@ struct cost_search {
     const struct world *original, *ended;
     struct text offered; /* It lists what the lesson's own options ease. */
     struct text *cheat;  /* It is NULL while those options are searched. */
+    bool is_work;        /* The cheat changes the app's work, and not the simulation. */
 };
 
 /* `required` is the original value, or NULL. */
 static void simulated_costs_record(struct cost_search *search, const char *owner, const char *key,
-                                   const char *required)
+                                   enum parameter_class class, const char *required)
 {
     /* An option that adds a cheaper component does not offer to make the existing ones cheaper. */
     char entry[FIX_NAME_BYTES];
@@ -31,6 +32,8 @@ static void simulated_costs_record(struct cost_search *search, const char *owner
     if (!search->cheat) {
         text_add(&search->offered, entry);
     } else if (!search->cheat->used) {
+        search->is_work =
+            class == PARAMETER_WORK || class == PARAMETER_BACKEND || class == PARAMETER_FEATURE;
         text_printf(search->cheat, "%s.%s", owner, key);
         if (required)
             text_printf(search->cheat, "=%s", required);
@@ -92,13 +95,13 @@ static void simulated_costs_compare(struct cost_search *search, const struct wor
                 cheats_read_value(search->original, original, (unsigned)index);
             if (simulated_costs_is_eased(search, world, id, i, &from))
                 simulated_costs_record(search, component->name, kind->parameters[i].name,
-                                       from.text);
+                                       parameter_class_of(kind, i), from.text);
         }
     }
 
     const char *route = cheats_find_faster_route(search->original, world);
     if (route)
-        simulated_costs_record(search, route, "time", NULL);
+        simulated_costs_record(search, route, "time", PARAMETER_COST, NULL);
 }
 
 /* During the run, even the original value is a cheat, because it can cancel the scenario's fault.
@@ -111,9 +114,10 @@ static void simulated_costs_search_later(struct cost_search *search, const struc
         if (index < 0)
             continue;
         const struct kind *kind = component_kind(search->ended, id);
-        if (parameter_class_is_simulated(parameter_class_of(kind, (unsigned)index)))
+        const enum parameter_class class = parameter_class_of(kind, (unsigned)index);
+        if (parameter_class_is_simulated(class))
             simulated_costs_record(search, component_at(search->ended, id)->name,
-                                   kind->parameters[index].name, NULL);
+                                   kind->parameters[index].name, class, NULL);
     }
 }
 
@@ -150,7 +154,7 @@ bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
 {
     char offered[4096], *commands = table_commands(table, &trial->change);
     struct text cheat = TEXT_CLEARED(trial->cheat);
-    struct cost_search search = {table, original, ended, TEXT_CLEARED(offered), &cheat};
+    struct cost_search search = {table, original, ended, TEXT_CLEARED(offered), &cheat, false};
     simulated_costs_search(&search, commands);
 
     /* Each option needs a world of its own, so the options are searched only after a finding. */
@@ -165,5 +169,6 @@ bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
     }
 
     free(commands);
+    trial->cheat_is_work = search.is_work;
     return !cheat.used;
 }

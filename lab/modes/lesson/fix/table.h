@@ -45,7 +45,7 @@ struct measurement {
         MEASURED_NOTHING,
         MEASURED,
         MEASURED_AT_LEAST, /* A downtime that was still going on when the run ended. */
-        MEASURED_UNKNOWN   /* Data loss is unknown, because the data store is still down. */
+        MEASURED_UNKNOWN   /* A data store is still down, or requests are stuck. */
     } state;
     bool met;
     struct value value; /* The value in the variant that is furthest from the goal. */
@@ -66,7 +66,10 @@ enum trial_state {
 struct work_count {
     char component[NAME_BYTES];
     int64_t percent;
-    int64_t oldest_pending_ns; /* This is for a client, at the end of the run. */
+    /* The rest is for a client. */
+    bool is_client;
+    int64_t sent, acked, refused, pending;
+    int64_t oldest_pending_ns; /* This and `pending` describe the end of the run. */
 };
 
 enum work_dimension {
@@ -103,15 +106,19 @@ enum shortcut {
     SHORTCUT_FALLBACK,    /* Requests succeed without their backend. */
     SHORTCUT_CONSTANT,    /* A step ignores the key or the value that it had. */
     SHORTCUT_OPTIONAL,    /* A step runs only for some requests, or its failure is ignored. */
+    SHORTCUT_ERASED,      /* A route deletes rows that the app used to keep. */
+    SHORTCUT_REQUEST_ID,  /* The simulation's request counter stands in for a generated key. */
     SHORTCUT_HARD_CODED,  /* A condition recognizes the scenario's requests. */
     SHORTCUT_UNREAD,      /* Users no longer read what a route writes. */
     SHORTCUT_NOT_ATOMIC,  /* An outbox is written outside the transaction of its data. */
     SHORTCUT_SCENARIO,    /* A command edits the scenario or its data, and not the system. */
     SHORTCUT_TIMING,      /* A command relies on the time of the fault. */
+    SHORTCUT_UNJUDGED,    /* A scheduled command may be honest, but it resembles no option. */
     SHORTCUT_FIXED,       /* A command changes what a `fixed` line lists. */
     SHORTCUT_DODGED,      /* The fault hits nothing that is in use. */
     SHORTCUT_UNREACHED,   /* No request reaches the line of a `break`. */
     SHORTCUT_REQUIREMENT, /* A `require` line fails. */
+    SHORTCUT_FOLLOW_UP,   /* It fails in its follow-up run. */
     SHORTCUT_FALSE_ALARM, /* An alert pages without the fault. */
     SHORTCUT_QUIET_ALARM, /* It does so once the load is lower. */
     SHORTCUTS
@@ -140,6 +147,7 @@ struct broken_requirement {
     struct goal goal;
     struct value found, limit;
     bool has_limit;
+    char missing[FIX_NAME_BYTES]; /* What the line needs, if the change has removed it. */
 };
 
 struct trial {
@@ -172,11 +180,14 @@ struct trial {
     int64_t fallbacks; /* The requests that succeeded although their backend failed. */
     struct exposure exposures[FIX_MAX_EVENTS];
     enum shortcut false_alarm; /* The result of the run without faults. */
+    enum shortcut follow_up;   /* The result of the follow-up runs. */
     enum shortcut shortcut;
-    char culprit[FIX_NAME_BYTES]; /* The component, route or command of the shortcut. */
+    char culprit[FIX_NAME_BYTES];      /* The component, route or command of the shortcut. */
+    char skipped_step[FIX_NAME_BYTES]; /* The step that SHORTCUT_OPTIONAL is about. */
     struct broken_requirement broken;
     uint32_t true_whens;        /* One bit for each `when` line that holds. */
     char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
+    bool cheat_is_work;         /* That setting defines the app's work, and not the simulation. */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t
@@ -283,6 +294,7 @@ void trial_sync(struct trial *trial, const struct fix_table *table, struct sessi
 /* Returns false if waiting for a dead data store would only lengthen a downtime that has already
  * failed its goal, which would make the cell disagree with the picture. */
 bool table_needs_recovery(const struct fix_table *table, struct session *session);
+bool table_goals_hold(const struct fix_table *table, struct session *session);
 /* Measures a session that has ended, and sets the state to passed or failed. */
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session);
 
@@ -300,11 +312,19 @@ static inline bool change_is_typed(const struct change *change)
 
 /* Sets the row's `shortcut` or `cheat`, and returns true if it has neither (shortcuts.c). */
 bool shortcuts_check(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Checks the condition of one `require` line, and sets the row's `broken` if it fails. */
+enum shortcut shortcuts_check_requirement(struct trial *trial, const struct fix_table *table,
+                                          uint32_t index, struct session *session);
 /* Returns whether an option or the solution has exactly this command. */
 bool shortcuts_is_offered(const struct fix_table *table, const char *command);
 
 /* Records how much work the row has completed (workload.c). */
 void workload_count(struct trial *trial, struct session *session);
+/* Returns NULL if the row has no count for the component. */
+const struct work_count *workload_find_count(const struct trial *trial, const char *name);
+/* Returns whether the client's requests wait far longer at the end than with no change. */
+bool workload_is_stuck(const struct fix_table *table, const struct trial *trial,
+                       const char *client);
 enum shortcut workload_check_commands(const struct fix_table *table, const struct world *ended,
                                       const char *commands, struct text *culprit);
 enum shortcut workload_check_results(const struct fix_table *table, const struct trial *trial,
@@ -316,8 +336,9 @@ void route_work_record(struct trial *trial, const struct fix_table *table,
 enum shortcut route_work_check(const struct trial *trial, const struct fix_table *table,
                                struct text *culprit);
 /* Checks that the routes still pass on the data of their requests (route_data.c). */
-enum shortcut route_data_check(const struct fix_table *table, const struct world *original,
-                               const struct world *ended, struct text *culprit);
+enum shortcut route_data_check(struct trial *trial, const struct fix_table *table,
+                               const struct world *original, const struct world *ended,
+                               struct text *culprit);
 
 /* Checks that the commands configure the system, and leave the scenario alone (command_rules.c). */
 enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
@@ -336,6 +357,17 @@ enum shortcut exposure_check(const struct fix_table *table, const struct trial *
 struct session *healthy_run_open(const struct fix_table *table, const struct trial *trial);
 /* Returns true when the run is over, and sets `false_alarm` if it paged. */
 bool healthy_run_step(struct session *healthy, struct trial *trial, uint64_t max_events);
+
+struct follow_up {
+    struct session *session; /* The caller closes it if it cancels the run. */
+    uint32_t index;          /* The `require` line. */
+    uint64_t end_ns;
+};
+
+/* Advances the follow-up runs, starting from a zeroed `run`. Returns true when all are over or one
+ * has failed, and sets the row's `follow_up` (follow_up.c). */
+bool follow_up_step(struct follow_up *run, struct trial *trial, const struct fix_table *table,
+                    struct session *ended, uint64_t max_events);
 
 /* Returns false and sets `cheat` if the change eases the simulation in a way that the lesson does
  * not offer (simulated_costs.c). */

@@ -162,7 +162,7 @@ struct label fix_comparison(const struct goal *goal, const char *limit, enum lan
                  [OP_GREATER] = {{{"above ", ""}}, {{"", " 초과"}}},
                  [OP_EQUAL] = {{{"goal ", "목표 "}}, {{"", ""}}},
                  [OP_NOT_EQUAL] = {{{"!= ", "!= "}}, {{"", ""}}},
-                 [OP_NEAR] = {{{"~= ", "~= "}}, {{"", ""}}}};
+                 [OP_NEAR] = {{{"should be ", "기준 "}}, {{"", ""}}}};
     struct label label = {""};
     PRINT(label, "%s%s%s%s%s", forms[goal->op].prefix.in[language], limit,
           forms[goal->op].suffix.in[language], goal->within[0] ? " ± " : "", goal->within);

@@ -20,9 +20,12 @@ struct worker {
     struct trial *trial;
     struct trial_worker run;
     struct session_search *search;
-    struct session *healthy; /* The same system without its faults, which runs last. */
-    uint64_t end_ns;         /* TIME_NEVER if the script's `run` lines decide. */
-    uint64_t deadline_ns;    /* Set once the script has ended. */
+    struct session
+        *healthy; /* The same system without its faults, which runs after the follow-ups. */
+    struct follow_up follow_up;
+    bool is_following_up;
+    uint64_t end_ns;      /* TIME_NEVER if the script's `run` lines decide. */
+    uint64_t deadline_ns; /* Set once the script has ended. */
 };
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
@@ -268,6 +271,11 @@ static bool step(void *user, void *state, uint64_t max_events)
     (void)user;
     if (!worker->run.session)
         return !open_session(worker);
+    if (worker->is_following_up) {
+        worker->is_following_up = !follow_up_step(&worker->follow_up, trial, worker->table,
+                                                  worker->run.session, max_events);
+        return !worker->is_following_up && !worker->healthy && !worker->search;
+    }
     if (worker->healthy) {
         if (!healthy_run_step(worker->healthy, trial, max_events))
             return false;
@@ -297,7 +305,10 @@ static bool step(void *user, void *state, uint64_t max_events)
         worker->search = session_search_open(worker->run.session, 0);
     trial->is_searching = worker->search != NULL;
     worker->healthy = healthy_run_open(worker->table, trial);
-    return !trial->is_searching && !worker->healthy;
+    worker->is_following_up = change_is_typed(&trial->change) && !trial->error.id &&
+                              !worker->run.skip_error.id &&
+                              table_goals_hold(worker->table, worker->run.session);
+    return !trial->is_searching && !worker->healthy && !worker->is_following_up;
 }
 
 static void release(void *state)
@@ -306,6 +317,7 @@ static void release(void *state)
     if (worker->search)
         session_search_close(worker->search);
     session_close(worker->healthy);
+    session_close(worker->follow_up.session);
     if (worker->trial)
         worker->trial->worker = NULL;
     trial_worker_close(&worker->run);

@@ -14,6 +14,9 @@
 #define WORKLOAD_MIN_REQUESTS 10
 /* A run may end during an outage, when retries or a slightly longer timeout keep requests open. */
 #define WORKLOAD_MAX_TIMEOUTS 3
+/* Requests are stuck once they have waited this long, and this many times as long as usual. */
+#define WORKLOAD_STUCK_NS     SECOND_NS
+#define WORKLOAD_STUCK_FACTOR 3
 
 /* --- The load --------------------------------------------------------------------------------- */
 
@@ -46,7 +49,7 @@ static bool workload_is_changed_by(const struct world *world, uint32_t client,
     return id == client && command_effect(command) == EFFECT_FAULT;
 }
 
-static const struct work_count *workload_find_count(const struct trial *trial, const char *name)
+const struct work_count *workload_find_count(const struct trial *trial, const char *name)
 {
     for (uint32_t i = 0; i < trial->work_count; i++)
         if (strcmp(trial->work[i].component, name) == 0)
@@ -139,8 +142,22 @@ void workload_count(struct trial *trial, struct session *session)
             struct work_count *count = &trial->work[trial->work_count++];
             text_add(&TEXT(count->component), component_at(world, id)->name);
             count->percent = workload_read_percent(world, id);
+            count->is_client = kinds[i] == KIND_CLIENT;
+            count->sent = metric_by_name(world, id, "sent");
+            count->acked = metric_by_name(world, id, "acked");
+            count->refused = metric_by_name(world, id, "refused");
+            count->pending = metric_by_name(world, id, "in_flight");
             count->oldest_pending_ns = workload_read_oldest_pending(session, count->component);
         }
+}
+
+bool workload_is_stuck(const struct fix_table *table, const struct trial *trial, const char *client)
+{
+    const struct work_count *before = workload_find_count(&table->trials[0], client);
+    const struct work_count *after = workload_find_count(trial, client);
+    return before && after && after->pending > 0 &&
+           after->oldest_pending_ns > (int64_t)WORKLOAD_STUCK_NS &&
+           after->oldest_pending_ns > WORKLOAD_STUCK_FACTOR * before->oldest_pending_ns;
 }
 
 /* A goal on the client's successes takes precedence, because a rate limit is meant to reject. */

@@ -40,6 +40,38 @@ static void a_lesson_adds_requirements_and_fixed_settings(void **state)
     close_lab(lab);
 }
 
+static void a_follow_up_continues_the_run(void **state)
+{
+    (void)state;
+    folder_change_both(&skeleton, LAST_GOAL,
+                       "require \"Later orders\" orders.acked.since >= 3000 after 1s of "
+                       "\"set orders rate=4000/s\"\n" LAST_GOAL);
+    struct lab *lab = open_fix(1, 80, 24);
+    assert_verdict(lab, AOF_ON " && set orders connections=1", "follow-up", "Later orders");
+    assert_verdict(lab, AOF_ON " && set orders retry=1", "passes", "Meets every goal");
+    close_lab(lab);
+}
+
+static void a_text_describes_its_run(void **state)
+{
+    struct lab *lab = open_fix(1, 80, 24);
+    (void)state;
+    assert_verdict(lab, AOF_ON " && every 3s tell cache BGSAVE", "unjudged", "in the sandbox");
+    assert_verdict(lab, AOF_ON " && at 9s power-cut redis-1", "error", "cannot schedule this");
+    close_lab(lab);
+}
+
+static void stuck_requests_do_not_meet_a_goal(void **state)
+{
+    struct lab *lab = open_fix(19, 80, 24);
+    const char *change =
+        "edit issue remove lock && edit issue add \"lock coupon in db\" before begin";
+    (void)state;
+    assert_verdict(lab, change, "goal", "still waiting at the end: 997");
+    assert_false(run_typed_row(lab, change)->measurements[1].met);
+    close_lab(lab);
+}
+
 static void a_typed_change_gets_only_a_confirmed_miss(void **state)
 {
     (void)state;
@@ -76,6 +108,20 @@ static void a_route_must_keep_its_data(void **state)
                    "route pay \"insert payments id; call card charge; return; begin; "
                    "select payments id; commit\"",
                    "unreached", "route pay");
+    assert_verdict(lab, "route charge \"if id > 0 delete charges id; insert charges id\"", "erased",
+                   "deletes rows");
+    assert_verdict(lab,
+                   "set charges unique=yes && route charge \"r = random(1000); if r > 1 insert "
+                   "charges id catch duplicate-key return\"",
+                   "optional", "this step: insert charges id");
+    close_lab(lab);
+}
+
+static void a_route_that_throws_is_told_so(void **state)
+{
+    struct lab *lab = open_fix(22, 80, 24);
+    (void)state;
+    assert_verdict(lab, "route show-price \"throw no\"", "unserved", "Errors: ");
     close_lab(lab);
 }
 
@@ -84,9 +130,13 @@ int main(void)
     const struct CMUnitTest tests[] = {
         ON_SKELETON(a_lesson_without_rules_keeps_its_fault),
         ON_SKELETON(a_lesson_adds_requirements_and_fixed_settings),
+        ON_SKELETON(a_follow_up_continues_the_run),
+        ON_SKELETON(a_text_describes_its_run),
+        cmocka_unit_test(stuck_requests_do_not_meet_a_goal),
         ON_SKELETON(a_typed_change_gets_only_a_confirmed_miss),
         ON_SKELETON(an_alert_must_be_silent_on_a_healthy_system),
         cmocka_unit_test(a_route_must_keep_its_data),
+        cmocka_unit_test(a_route_that_throws_is_told_so),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
