@@ -350,7 +350,7 @@ static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
     (void)state;
     submit(lab, ":unschedule 10s");
     assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
-    assert_shows(lab, "could not run as planned");
+    assert_shows(lab, "must face the same scenario");
     submit(lab, ":set orders rate=10/s && unschedule 12s");
     assert_selected_row(lab, "unknown");
     assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
@@ -364,7 +364,7 @@ static void avoiding_the_work_does_not_pass(void **state)
         {":set orders count=50", "changes the load"},
         {":at 100ms stop orders", "changes the load"},
         {":ramp orders.rate 20/s 10/s over 2s", "changes the load"},
-        {":set cache maxmemory=1mb appendonly=yes", "must still do the work"},
+        {":set cache maxmemory=1mb appendonly=yes", "must still serve orders"},
         {":at 100ms set cache min-replicas-to-write=1", "cannot schedule"}};
     struct lab *lab = open_fix(1, 120, 40);
     (void)state;

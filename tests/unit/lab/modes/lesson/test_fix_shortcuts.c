@@ -58,6 +58,7 @@ static void a_text_describes_its_run(void **state)
     (void)state;
     assert_verdict(lab, AOF_ON " && every 3s tell cache BGSAVE", "unjudged", "in the sandbox");
     assert_verdict(lab, AOF_ON " && at 9s power-cut redis-1", "error", "cannot schedule this");
+    assert_verdict(lab, "set cache maxmemory=1", "error", "could not run as planned");
     close_lab(lab);
 }
 
