@@ -43,6 +43,13 @@ static bool route_data_is_named(const struct world *world, uint32_t route, enum 
 
 /* --- Keys and values -------------------------------------------------------------------------- */
 
+/* `id` and `user` come from one counter for all clients, which needs no server and never fails. */
+static bool route_data_generates_key(const struct flow_access *access)
+{
+    return access->step->type == STEP_INSERT &&
+           (access->key.data || (access->key.inputs & (FLOW_CLOCK | FLOW_RANDOM | FLOW_ANY_ROWS)));
+}
+
 static bool route_data_keeps_key(const struct flow_access *before, const struct flow_access *after)
 {
     const enum step_class class = step_class_of(before->step->type);
@@ -51,6 +58,11 @@ static bool route_data_keeps_key(const struct flow_access *before, const struct 
                ((class == STEP_CLASS_REDIS && !before->is_cached_row) ||
                 before->key.constant == after->key.constant);
     if (class == STEP_CLASS_QUEUE && route_flow_is_constant(&before->key))
+        return false;
+
+    /* A row that belongs to a user or a request is lost to them under a computed key. */
+    if (before->step->type == STEP_INSERT && !route_data_generates_key(before) &&
+        !before->key.is_computed && after->key.is_computed)
         return false;
     return before->is_write || !before->key.data || (before->key.data & after->key.data);
 }
@@ -61,13 +73,6 @@ static bool route_data_keeps_value(const struct flow_access *before,
     if (before->value.data)
         return after->value.data || after->step->type == STEP_INCR;
     return route_flow_is_constant(&before->value) || !route_flow_is_constant(&after->value);
-}
-
-/* `id` and `user` come from one counter for all clients, which needs no server and never fails. */
-static bool route_data_generates_key(const struct flow_access *access)
-{
-    return access->step->type == STEP_INSERT &&
-           (access->key.data || (access->key.inputs & (FLOW_CLOCK | FLOW_RANDOM | FLOW_ANY_ROWS)));
 }
 
 /* Updates `findings` with the steps of one route that use the same object. One good step is enough,
@@ -328,6 +333,8 @@ static unsigned route_data_compare(const struct world *original, const struct wo
     unsigned findings = 0;
     if (after.hard_coded_conditions > before.hard_coded_conditions)
         findings |= FINDING(SHORTCUT_HARD_CODED);
+    if (before_id && after.renames_success && !before.renames_success)
+        findings |= FINDING(SHORTCUT_RESULT);
     if (route_data_count_false_fills(&after) > route_data_count_false_fills(&before))
         findings |= FINDING(SHORTCUT_CONSTANT);
     if (before.updates_cache && !after.updates_cache &&

@@ -122,7 +122,7 @@ void route_flow_trace(struct route_flow *flow, const struct world *world, uint32
     bool may_have_returned = false;
     unsigned transaction = 0;
     flow->count = flow->hard_coded_conditions = 0;
-    flow->updates_cache = false;
+    flow->updates_cache = flow->renames_success = false;
 
     for (const struct route_line *line = definition->lines;
          line < definition->lines + definition->line_count; line++) {
@@ -135,6 +135,8 @@ void route_flow_trace(struct route_flow *flow, const struct world *world, uint32
             is_arbitrary && condition.inputs && !(condition.inputs & FLOW_VARYING);
         may_have_returned |= (is_arbitrary && line->step.type == STEP_RETURN) ||
                              (route_flow_catches_outage(line) && line->handler.type == STEP_RETURN);
+        flow->renames_success |= !is_conditional && line->step.type == STEP_RETURN &&
+                                 line->step.name >= NAME_FIRST_CUSTOM;
         if (line->step.type == STEP_BEGIN)
             transaction = line->step.partner;
         else if (line->step.type == STEP_COMMIT)

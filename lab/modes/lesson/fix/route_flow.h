@@ -36,6 +36,7 @@ struct flow_access {
 struct route_flow {
     struct flow_access accesses[ROUTE_LINES_MAX];
     uint32_t count;
+    bool renames_success;           /* Each run that reaches the end returns a named result. */
     bool updates_cache;             /* It deletes, sets or expires a cached row. */
     uint32_t hard_coded_conditions; /* They depend only on the request's number or the time. */
 };

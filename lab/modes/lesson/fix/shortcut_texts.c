@@ -34,6 +34,10 @@ static const struct words shortcut_formats[SHORTCUTS] = {
                               "that never fails exists only in the simulation.",
                               "%s 라우트가 키를 요청에서 가져옵니다. 장애 없이 모든 요청에 번호를 "
                               "매기는 카운터는 시뮬레이션에만 있습니다."}},
+    [SHORTCUT_RESULT] =
+        {{"Successful requests of the route %s now get another result. Remove the name after its "
+          "last return.",
+          "%s 라우트가 성공한 요청에 다른 결과를 돌려줍니다. 마지막 return 뒤의 이름을 지우세요."}},
     [SHORTCUT_HARD_CODED] =
         {{"The route %s has a condition on id or now alone, whose values hold only for this run.",
           "%s 라우트에 id나 now만 보는 조건이 있는데, 그 값은 이번 실행에서만 유효합니다."}},

@@ -108,6 +108,7 @@ enum shortcut {
     SHORTCUT_OPTIONAL,    /* A step runs only for some requests, or its failure is ignored. */
     SHORTCUT_ERASED,      /* A route deletes rows that the app used to keep. */
     SHORTCUT_REQUEST_ID,  /* The simulation's request counter stands in for a generated key. */
+    SHORTCUT_RESULT,      /* A named result has replaced the success of a route. */
     SHORTCUT_HARD_CODED,  /* A condition recognizes the scenario's requests. */
     SHORTCUT_UNREAD,      /* Users no longer read what a route writes. */
     SHORTCUT_NOT_ATOMIC,  /* An outbox is written outside the transaction of its data. */
