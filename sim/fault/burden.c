@@ -39,7 +39,7 @@ bool fault_burn(struct world *world, const struct command *command, struct text 
             return false;
     }
     cpu_burn(world, machine, share);
-    trace(world, machine, TRACE_BURN, share, 0);
+    trace(world, machine, share == 0 ? TRACE_BURN_ENDED : TRACE_BURN, share, 0);
     return true;
 }
 

@@ -163,14 +163,31 @@ uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, ui
     return best;
 }
 
+/* Returns the group's committed offset plus one, or 0 if there is none. While the offsets have no
+ * leader, the other brokers still know what was committed. */
+static uint64_t kafka_broker_find_committed(const struct world *world, uint32_t id, uint32_t group,
+                                            uint32_t partition)
+{
+    const uint32_t coordinator = kafka_broker_best_replica_of(world, id, 0);
+    uint64_t committed = 0;
+    for (uint32_t i = 0; group != 0 && (i = kafka_broker_next(world, id, i)) != 0;) {
+        const struct kafka_broker *broker = kafka_broker_of(world, i);
+        if ((coordinator != 0 && i != coordinator) || group > broker->groups.count)
+            continue;
+
+        const struct kafka_broker_group *state =
+            vector_at(&world->region, &broker->groups, group - 1);
+        if (partition < state->committed_offsets.count)
+            committed =
+                max_u64(committed, *(uint64_t *)vector_at(&world->region, &state->committed_offsets,
+                                                          partition));
+    }
+    return committed;
+}
+
 uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
                           const struct partition_set *excluded)
 {
-    uint32_t coordinator = kafka_broker_best_replica_of(world, id, 0);
-    const struct kafka_broker *c = coordinator == 0 ? NULL : kafka_broker_of(world, coordinator);
-    const struct kafka_broker_group *g = c == NULL || group == 0 || group > c->groups.count
-                                             ? NULL
-                                             : vector_at(&world->region, &c->groups, group - 1);
     uint64_t lag = 0;
     for (uint32_t partition = 1; partition <= parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
          partition++) {
@@ -179,9 +196,9 @@ uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group
             continue;
         const struct replica *r = replica_at(world, kafka_broker_of(world, leader), partition);
         uint64_t position = earliest ? r->start : r->high_watermark;
-        if (g != NULL && partition < g->committed_offsets.count &&
-            *(uint64_t *)vector_at(&world->region, &g->committed_offsets, partition) != 0)
-            position = *(uint64_t *)vector_at(&world->region, &g->committed_offsets, partition) - 1;
+        const uint64_t committed = kafka_broker_find_committed(world, id, group, partition);
+        if (committed != 0)
+            position = committed - 1;
         lag += r->high_watermark > position ? r->high_watermark - position : 0;
     }
     return lag;

@@ -92,6 +92,12 @@ static bool is_same_fault(const struct news *a, const struct news *b)
     return a->time_ns == b->time_ns && strcmp(a->did, b->did) == 0;
 }
 
+/* A filled disk or a leak does harm only later, and that event is no second fault. */
+static bool is_delayed_effect(const struct news *fault, const struct news *event)
+{
+    return !(trace_roles(fault->what) & TRACE_IS_FAULT) && !event->injects_fault;
+}
+
 static bool is_fault_event(const struct news *event)
 {
     return event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT;
@@ -131,6 +137,8 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
                 results[0].trace = TRACE_DESTROYED;
             continue;
         }
+        if (latest && is_delayed_effect(latest, fault))
+            continue;
         if (!latest || !continues_fault_result(&samples, latest->time_ns, fault->time_ns)) {
             if (latest) {
                 finish_fault_result(results, &samples,

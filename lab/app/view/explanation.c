@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/app/view/aftermath.h"
+
 #define EXPLANATION_TEXT(en, ko, ...)                                                              \
     frame_context_print(frame, tr(frame->model->language, en, ko), __VA_ARGS__)
 
@@ -18,10 +20,8 @@ static const struct words explanation_consequences[FAILURE_REASONS] = {
                                 "그 결과 %s에서 쓰기를 거절합니다."}},
     [REASON_THREADS] = {{"As a result, %s's threads are all busy.",
                          "그 결과 %s의 스레드가 고갈됐습니다."}},
-    [REASON_POOL] = {{"As a result, %s's pool is exhausted.",
-                      "그 결과 %s의 커넥션 풀이 고갈됐습니다."}},
-    [REASON_CONNECTION_LIMIT] = {{"As a result, %s is at its connection limit.",
-                                  "그 결과 %s의 커넥션 수가 한도에 도달했습니다."}}};
+    [REASON_POOL] = {
+        {"As a result, %s's pool is exhausted.", "그 결과 %s의 커넥션 풀이 고갈됐습니다."}}};
 
 static bool explanation_contains(const struct explanation *explanation, const char *sentence)
 {
@@ -172,6 +172,11 @@ struct explanation explanation_make(struct frame_context *frame, unsigned side,
     }
 
     struct explanation explanation = {0};
+    if (!is_hidden && !frame->exploring &&
+        (!roots.count || root_cause_is_saturation(roots.list[0])))
+        explanation_add(&explanation, client ? aftermath_describe_requests(frame, side)
+                                             : aftermath_describe_backlog(frame, side));
+
     const struct described_cause culprit = explanation_add_roots(&explanation, frame, side, &roots);
     if (client && culprit.component)
         explanation_add(&explanation, explanation_describe_missed_failover(frame, side, client,

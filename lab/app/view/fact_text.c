@@ -76,6 +76,9 @@ const char *fact_text_describe_reason(struct frame_context *frame, unsigned side
 {
     const enum language language = frame->model->language;
     const char *format = fact_reason_formats[reason].in[language];
+    if (reason == REASON_PARTITION && problems_describe_cut_link(frame, side, component))
+        return problems_describe_cut_link(frame, side, component);
+
     if (reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
         format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
     else if (reason == REASON_POOL && part_is_user(component) && !frame->exploring)

@@ -82,12 +82,29 @@ static struct panel_window choose_live_window(const struct frame_context *frame)
 
 static void add_command_event(struct panel *panel, const struct news *event)
 {
-    const struct verb_words *words = event->settings_at ? NULL : verb_event_words(event->verb);
-    bool is_fault = event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT;
+    const struct verb_words *words = verb_event_words(event->verb);
+    const bool is_fault = event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT;
+    char label[LINE_BYTES] = "";
     if (words && words->arguments && !is_fault) /* A command such as `burn 0%` ends its fault. */
-        words = NULL;
-    panel_add_event(panel, event->time_ns, is_fault ? PANEL_FAULT : PANEL_CHANGE,
-                    words ? words->label.in[panel->language] : event->did + event->settings_at);
+        trace_event_add(&TEXT(label), event->what, event->whom, panel->language);
+    else if (words && (is_fault || !event->settings_at))
+        text_add(&TEXT(label), words->label.in[panel->language]);
+    else
+        text_add(&TEXT(label), event->did + event->settings_at);
+    panel_add_event(panel, event->time_ns, is_fault ? PANEL_FAULT : PANEL_CHANGE, label);
+}
+
+/* An instant has one marker, and a fault explains more than a repair of the same instant. */
+static bool is_outranked_by_fault(const struct frame_context *frame, unsigned side,
+                                  const struct news *event)
+{
+    const struct news *end = frame->events + frame->event_count;
+    for (const struct news *later = event + 1;
+         !event->injects_fault && later < end && later->time_ns == event->time_ns; later++)
+        if (later->injects_fault && frame_context_has_event(frame, side, later) &&
+            live_is_marked(frame, later))
+            return true;
+    return false;
 }
 
 /* Returns the time of the first command, or 0. An inherited event keeps its label. */
@@ -100,7 +117,7 @@ static uint64_t add_live_events(struct panel *panel, const struct frame_context 
     for (const struct news *event = frame->events; event < frame->events + frame->event_count;
          event++) {
         if (event->time_ns == last_ns || !frame_context_has_event(frame, side, event) ||
-            !live_is_marked(frame, event))
+            !live_is_marked(frame, event) || is_outranked_by_fault(frame, side, event))
             continue;
         int i = 0;
         while (source && i < source->event_count && source->events[i].time_ns != event->time_ns)

@@ -397,12 +397,13 @@ static void survey_split_brain(struct problem_survey *survey)
 bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store)
 {
     const struct problem_survey survey = {frame, side, .snapshot = frame->looks[side]};
+    const enum trace_id promotion = store->kind == KIND_STORE ? TRACE_PROMOTED : TRACE_SQL_PROMOTED;
     const struct part *peer = NULL;
     return part_keeps(store) && count_kind_peers(survey.snapshot, store, &peer) == 1 &&
            !peer->hides && classify_process(&survey, peer) == PROBLEM_NONE &&
            !acts_as_replica(survey.snapshot, peer) &&
-           find_latest_event_ns(&survey, peer, TRACE_PROMOTED) >
-               find_latest_event_ns(&survey, store, TRACE_PROMOTED);
+           find_latest_event_ns(&survey, peer, promotion) >
+               find_latest_event_ns(&survey, store, promotion);
 }
 
 /* --- Networks and disks ----------------------------------------------------------------------- */
@@ -418,6 +419,30 @@ static const struct part *problems_find_isolated(const struct frame_context *fra
     return found;
 }
 
+static const char *describe_cut_call(const struct problem_survey *survey, const struct part *from,
+                                     const struct part *to)
+{
+    return problems_capitalize(
+        survey->frame, PROBLEM_TEXT("%s cannot reach %s.", "%s, %s 사이의 네트워크가 끊겼습니다.",
+                                    name_in_picture(survey, from), name_in_picture(survey, to)));
+}
+
+const char *problems_describe_cut_link(struct frame_context *frame, unsigned side,
+                                       const struct part *component)
+{
+    const struct problem_survey survey = {frame, side, .snapshot = frame->looks[side]};
+    if (frame->exploring || component->is_isolated)
+        return NULL;
+
+    for (uint32_t i = 0; i < survey.snapshot->call_count; i++) {
+        const struct look_call *call = &survey.snapshot->calls[i];
+        const struct part *from = look_part_id(survey.snapshot, call->from);
+        if (call->cut && call->to == component->id && from && from->kind != KIND_SENTINEL)
+            return describe_cut_call(&survey, from, component);
+    }
+    return NULL;
+}
+
 static void survey_partitions(struct problem_survey *survey)
 {
     const struct look *snapshot = survey->snapshot;
@@ -428,8 +453,7 @@ static void survey_partitions(struct problem_survey *survey)
         if (!snapshot->calls[i].cut || !from || !to || !from->up || !to->up)
             continue;
         if (from->kind != KIND_SENTINEL && to->kind != KIND_SENTINEL)
-            sentence = PROBLEM_TEXT("%s cannot reach %s.", "%s, %s 사이의 네트워크가 끊겼습니다.",
-                                    name_in_picture(survey, from), name_in_picture(survey, to));
+            sentence = describe_cut_call(survey, from, to);
         else if (!sentence)
             sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
     }
@@ -490,12 +514,17 @@ static void survey_impairments(struct problem_survey *survey)
         for (const struct part *process = snapshot->parts;
              process < snapshot->parts + snapshot->part_count; process++) {
             if (!(process->impairments.present & IMPAIRMENT_BIT(impairment)) ||
-                process->machine == listed_host || impairment == IMPAIRMENT_STANDBY_WAIT)
+                process->machine == listed_host || impairment == IMPAIRMENT_STANDBY_WAIT ||
+                impairment == IMPAIRMENT_ABANDONED_REQUESTS)
                 continue;
             listed_host = process->machine;
             add_problem_sentence(
                 survey, problems_describe_impairment(survey->frame,
                                                      name_in_picture(survey, process), impairment));
+            if (impairment_is_admin_lock(impairment) &&
+                !(process->impairments.harmful & IMPAIRMENT_BIT(impairment)))
+                add_problem_sentence(survey, PROBLEM_WORD("No query is waiting for it.",
+                                                          "이 락을 기다리는 쿼리는 없습니다."));
         }
     }
 }
@@ -544,9 +573,9 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     survey.problems.has_stopped_process = reason == REASON_UNAVAILABLE;
     survey_processes(&survey, IMPORTANCE_CALLED);
     survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
-    survey_split_brain(&survey);
     if (reason != REASON_PARTITION)
         survey_partitions(&survey);
+    survey_split_brain(&survey);
     survey.problems.first_spare = survey.problems.count;
     survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);

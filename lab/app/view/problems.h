@@ -23,6 +23,9 @@ const char *problems_describe_process(struct frame_context *frame, unsigned side
                                       const struct part *component);
 const char *problems_describe_impairment(struct frame_context *frame, const char *name,
                                          enum impairment impairment);
+/* Names a caller that cannot reach the component. Returns NULL if its whole host is cut off. */
+const char *problems_describe_cut_link(struct frame_context *frame, unsigned side,
+                                       const struct part *component);
 /* Returns whether a store that is ready was promoted in place of this one. */
 bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store);
 /* Returns a name such as "chat-1", "Redis" or "the old master". */

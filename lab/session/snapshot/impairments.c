@@ -16,6 +16,8 @@
 #define SATURATED_PERCENT        90
 #define SATURATED_CPU_PERCENT    96
 #define NEARLY_SATURATED_PERCENT 75
+#define SLOW_LINK_NS             (5 * MS_NS) /* A call within one region takes well under this, one way. */
+#define FULL_PERCENT             99
 #define CONTENDED_PERCENT        60
 #define GC_BOUND_PERCENT         40
 #define MAX_STOLEN_PERCENT                                                                         \
@@ -91,9 +93,7 @@ static void impairments_take_disk(const struct look *snapshot, const struct worl
     impairments_add(process, IMPAIRMENT_DISK_CONTENTION, is_shared, waits_for_disk);
     impairments_add(process, IMPAIRMENT_DISK_IO, waits_for_disk && is_busy && !is_shared, true);
 
-    const uint32_t faults = IMPAIRMENT_BIT(IMPAIRMENT_DISK_FAILED) |
-                            IMPAIRMENT_BIT(IMPAIRMENT_DISK_FULL) |
-                            IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION);
+    const uint32_t faults = IMPAIRMENT_DISK_FAULTS | IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION);
     if (process->kind == KIND_RABBITMQ || look_number(snapshot, process, "commits"))
         process->impairments.suspected |= process->impairments.present & faults;
 }
@@ -139,16 +139,27 @@ static bool impairments_take_database(const struct look *snapshot, const struct 
             impairments_add(database, lock, waits.for_lock > half, true);
         else
             impairments_add(database, lock, true, queue.waiters != 0);
+        impairments_add(database, IMPAIRMENT_WAITING_ALTER,
+                        queue.waiters > 1 && queue.waiter[0].activity == LOCK_ACTIVITY_ALTER, true);
     }
 
-    impairments_add(database, IMPAIRMENT_DROPPED_TABLE, sql_has_dropped_table(world, database->id),
+    impairments_add(database, IMPAIRMENT_DROPPED_TABLE,
+                    sql_has_dropped_table(world, database->id) &&
+                        !catalog[database->kind]->copy_of(world, database->id),
                     true);
     impairments_add(database, IMPAIRMENT_STANDBY_WAIT, waits.for_standby > half, true);
     return waits.is_stalled || waits.for_disk > half;
 }
 
-static void impairments_take_server(const struct world *world, struct part *server)
+static void impairments_take_server(const struct look *snapshot, const struct world *world,
+                                    struct part *server)
 {
+    struct queue_view queue;
+    queue_view_compute(world, server->id, &queue);
+    impairments_add(server, IMPAIRMENT_ABANDONED_REQUESTS,
+                    2 * (int64_t)queue.queued_abandoned > look_number(snapshot, server, "queued"),
+                    false);
+
     const struct spoiled *injected = injected_faults_of(world, server->id);
     impairments_add(server, IMPAIRMENT_INJECTED_ERRORS, injected->fail_share != 0, true);
     impairments_add(server, IMPAIRMENT_INJECTED_DELAYS, injected->slow_share != 0, true);
@@ -159,6 +170,45 @@ static void impairments_take_broker(const struct world *world, struct part *brok
     const uint32_t alarms = broker_of(world, broker->id)->alarms;
     impairments_add(broker, IMPAIRMENT_DISK_ALARM, alarms & ALARM_DISK, true);
     impairments_add(broker, IMPAIRMENT_MEMORY_ALARM, alarms & ALARM_MEMORY, true);
+}
+
+/* Redis refuses writes, and fails PING, while it cannot persist. */
+static bool impairments_is_persistence_failing(const struct look *snapshot,
+                                               const struct part *store)
+{
+    return !look_number(snapshot, store, "aof_last_write_status") ||
+           !look_number(snapshot, store, "rdb_last_bgsave_status");
+}
+
+/* Connections for requests also run out behind a slow server, but those of a chat only with too
+ * many users. */
+static bool impairments_refuses_users(const struct look *snapshot, const struct part *process)
+{
+    const struct part *users = look_user(snapshot);
+    return users && users->stays && users->facts.offline &&
+           (process->kind == KIND_BALANCER || process->kind == KIND_SERVER) &&
+           (process->percent[RESOURCE_CONNECTIONS] >= FULL_PERCENT ||
+            process->percent[RESOURCE_FILES] >= FULL_PERCENT);
+}
+
+/* Users are often far away, so only the links inside the system count. */
+static bool impairments_has_slow_link(const struct look *snapshot, const struct world *world,
+                                      const struct part *process)
+{
+    for (const struct look_call *call = snapshot->calls;
+         call < snapshot->calls + snapshot->call_count; call++) {
+        if (call->to != process->id || !call->used || call->copies)
+            continue;
+
+        const struct part *caller = look_part_id(snapshot, call->from);
+        const uint32_t way = caller && !part_is_user(caller)
+                                 ? way_find(world, caller->machine, process->machine)
+                                 : 0;
+        if (way && (way_at(world, way)->values[LINK_LATENCY] >= SLOW_LINK_NS ||
+                    way_at(world, way)->values[LINK_LOSS] >= PERCENT_ONE))
+            return true;
+    }
+    return false;
 }
 
 static uint32_t impairments_count_stuck_messages(const struct look *snapshot,
@@ -186,11 +236,13 @@ static void impairments_take_process(const struct look *snapshot, const struct w
     if (is_running && process->kind == KIND_STORE)
         waits_for_disk = look_number(snapshot, process, "aof_fsync_time") > (int64_t)SECOND_NS;
     if (is_running && process->kind == KIND_SERVER)
-        impairments_take_server(world, process);
+        impairments_take_server(snapshot, world, process);
     if (is_running && process->kind == KIND_RABBITMQ)
         impairments_take_broker(world, process);
 
     impairments_take_disk(snapshot, world, process, host, waits_for_disk);
+    if (process->kind == KIND_STORE && impairments_is_persistence_failing(snapshot, process))
+        process->impairments.harmful |= process->impairments.present & IMPAIRMENT_DISK_FAULTS;
     impairments_add(process, IMPAIRMENT_CRASH_LOOP,
                     component_at(world, process->id)->restart.crash_ns != 0,
                     !process->up || process->is_starting);
@@ -198,6 +250,10 @@ static void impairments_take_process(const struct look *snapshot, const struct w
         return;
 
     impairments_take_cpu(snapshot, world, process, host);
+    impairments_add(process, IMPAIRMENT_CONNECTION_LIMIT,
+                    impairments_refuses_users(snapshot, process), true);
+    if (impairments_has_slow_link(snapshot, world, process))
+        process->impairments.suspected |= IMPAIRMENT_BIT(IMPAIRMENT_SLOW_LINK);
     impairments_add(process, IMPAIRMENT_NETWORK,
                     host->percent[RESOURCE_NETWORK] >= SATURATED_PERCENT, true);
     if (process->kind == KIND_SERVER || process->kind == KIND_WORKER)

@@ -22,12 +22,16 @@ enum impairment {
     IMPAIRMENT_TABLE_LOCK,
     IMPAIRMENT_ALTER_TABLE,
     IMPAIRMENT_DUMP,
+    IMPAIRMENT_WAITING_ALTER,
     IMPAIRMENT_DEAD_CONNECTIONS,
     IMPAIRMENT_INJECTED_ERRORS,
     IMPAIRMENT_INJECTED_DELAYS,
     IMPAIRMENT_STANDBY_WAIT,
+    IMPAIRMENT_ABANDONED_REQUESTS, /* Any long queue leads to this, so it is never `harmful`. */
+    IMPAIRMENT_CONNECTION_LIMIT,
     IMPAIRMENT_CPU_CONTENTION,
     IMPAIRMENT_DISK_CONTENTION,
+    IMPAIRMENT_SLOW_LINK,
     IMPAIRMENT_GC, /* This and the following ones are saturated resources. */
     IMPAIRMENT_CPU,
     IMPAIRMENT_HIGH_CPU,
@@ -39,6 +43,9 @@ enum impairment {
 };
 
 #define IMPAIRMENT_BIT(impairment) (UINT32_C(1) << (impairment))
+
+#define IMPAIRMENT_DISK_FAULTS                                                                     \
+    (IMPAIRMENT_BIT(IMPAIRMENT_DISK_FAILED) | IMPAIRMENT_BIT(IMPAIRMENT_DISK_FULL))
 
 struct impairments {
     uint32_t present, harmful; /* Sets of IMPAIRMENT_BIT. `harmful` is a subset of `present`. */
@@ -52,6 +59,11 @@ struct impairments {
 static inline bool impairment_is_saturation(enum impairment impairment)
 {
     return impairment >= IMPAIRMENT_GC;
+}
+
+static inline bool impairment_is_admin_lock(enum impairment impairment)
+{
+    return impairment >= IMPAIRMENT_LONG_TRANSACTION && impairment <= IMPAIRMENT_DUMP;
 }
 
 struct look;

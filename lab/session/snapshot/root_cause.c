@@ -39,8 +39,7 @@ static bool root_cause_repeats(struct root_cause a, struct root_cause b)
 {
     if (a.reason != b.reason || a.impairment != b.impairment)
         return false;
-    if (a.reason != REASON_NONE || a.impairment == IMPAIRMENT_INJECTED_ERRORS ||
-        a.impairment == IMPAIRMENT_INJECTED_DELAYS)
+    if (a.reason != REASON_NONE || a.component->kind == b.component->kind)
         return a.component == b.component;
     return a.component->machine == b.component->machine;
 }
@@ -182,7 +181,8 @@ static void root_cause_visit(struct cause_search *search, const struct part *pro
         const enum failure_reason reason =
             root_cause_check_call(snapshot, &snapshot->calls[i], callee);
         const struct root_cause stop = {callee, .reason = reason};
-        if (reason != REASON_NONE && !root_cause_waits_for(snapshot, process, callee)) {
+        if (reason != REASON_NONE &&
+            (!snapshot->calls[i].used || !root_cause_waits_for(snapshot, process, callee))) {
             root_causes_add(&search->suspects, stop);
             continue;
         }
@@ -273,11 +273,24 @@ static void root_cause_prepend_lost_capacity(struct cause_search *search)
 /* Returns the impairments that explain what a process has done wrong, although nothing waits. */
 static uint32_t root_cause_explain_error(const struct part *process, enum failure_reason reason)
 {
-    const uint32_t disk_faults =
-        IMPAIRMENT_BIT(IMPAIRMENT_DISK_FAILED) | IMPAIRMENT_BIT(IMPAIRMENT_DISK_FULL);
     if (part_keeps(process) && (reason == REASON_ERROR || reason == REASON_CANNOT_PERSIST))
-        return process->impairments.present & disk_faults;
+        return process->impairments.present & IMPAIRMENT_DISK_FAULTS;
     return 0;
+}
+
+/* A server no longer lists the old master among its calls, although it still subscribes to it. */
+static void root_cause_add_failed_stores(struct cause_search *search)
+{
+    const struct look *snapshot = search->snapshot;
+    for (const struct part *store = snapshot->parts; store < snapshot->parts + snapshot->part_count;
+         store++) {
+        if (store->kind == KIND_STORE && part_is_stopped(store))
+            root_causes_add(&search->causes,
+                            (struct root_cause){store, .reason = REASON_UNAVAILABLE});
+        else if (store->kind == KIND_STORE && store->is_isolated)
+            root_causes_add(&search->causes,
+                            (struct root_cause){store, .reason = REASON_PARTITION});
+    }
 }
 
 /* A connection is also closed by a server that is too busy to accept it. */
@@ -307,6 +320,8 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
     } else if (origin) {
         if (part_is_stopped(origin) || origin->is_starting)
             root_cause_visit(&search, origin);
+        if (reason == REASON_OLD_MASTER)
+            root_cause_add_failed_stores(&search);
         root_causes_add(&search.causes, (struct root_cause){origin, .reason = reason});
     }
 
@@ -320,7 +335,8 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
 bool root_cause_affects_each_server(const struct look *snapshot, struct root_cause cause)
 {
     int count = 0;
-    if (cause.component->kind != KIND_SERVER || !root_cause_is_saturation(cause))
+    if (cause.component->kind != KIND_SERVER ||
+        (!root_cause_is_saturation(cause) && cause.impairment != IMPAIRMENT_CONNECTION_LIMIT))
         return false;
 
     for (const struct part *server = snapshot->parts;
@@ -354,15 +370,22 @@ bool root_cause_has_traffic_doubled(const struct look *snapshot)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
+/* Returns NULL unless the consumer has joined a Kafka group. */
+static const struct partition_assignment *root_cause_find_assignment(const struct look *snapshot,
+                                                                     const struct part *consumer)
+{
+    for (uint32_t i = 0; i < snapshot->waits.assignment_count; i++)
+        if (snapshot->waits.assignments[i].worker == consumer->id &&
+            snapshot->waits.assignments[i].group)
+            return &snapshot->waits.assignments[i];
+    return NULL;
+}
+
 /* Kafka's backlog is that of the whole group, in which a member may have nothing to do. */
 static bool root_cause_is_idle_member(const struct look *snapshot, const struct part *consumer)
 {
-    for (uint32_t i = 0; i < snapshot->waits.assignment_count; i++) {
-        const struct partition_assignment *assignment = &snapshot->waits.assignments[i];
-        if (assignment->worker == consumer->id && assignment->group)
-            return assignment->lag + assignment->unassigned_lag <= MIN_BACKLOG;
-    }
-    return false;
+    const struct partition_assignment *assignment = root_cause_find_assignment(snapshot, consumer);
+    return assignment && assignment->lag + assignment->unassigned_lag <= MIN_BACKLOG;
 }
 
 bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer)
@@ -409,6 +432,24 @@ static void root_cause_visit_broker(struct cause_search *search, const struct pa
         root_causes_add(&search->causes, (struct root_cause){broker, .reason = REASON_PARTITION});
 }
 
+/* After a rebalance, a member is overloaded by the partitions that it has taken over. */
+static void root_cause_prepend_lost_members(struct root_causes *causes, const struct look *snapshot)
+{
+    const struct partition_assignment *busy =
+        root_cause_find_assignment(snapshot, causes->list[0].component);
+    for (uint32_t i = 0; busy && busy->partitions > 1 && i < snapshot->waits.assignment_count;
+         i++) {
+        const struct partition_assignment *other = &snapshot->waits.assignments[i];
+        const struct part *member = look_part_id(snapshot, other->worker);
+        if (!member || other->group != busy->group)
+            continue;
+
+        const struct root_cause stop = root_cause_check_consumer(snapshot, member);
+        if (stop.component == member)
+            root_causes_insert(causes, 0, stop);
+    }
+}
+
 struct root_causes root_causes_of_backlog(const struct look *snapshot)
 {
     struct cause_search search = {.snapshot = snapshot};
@@ -428,5 +469,8 @@ struct root_causes root_causes_of_backlog(const struct look *snapshot)
             root_cause_visit(&search, consumer);
     }
 
-    return root_cause_conclude(&search);
+    struct root_causes causes = root_cause_conclude(&search);
+    if (causes.count && root_cause_is_saturation(causes.list[0]))
+        root_cause_prepend_lost_members(&causes, snapshot);
+    return causes;
 }

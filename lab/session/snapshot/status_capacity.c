@@ -278,7 +278,8 @@ void status_take_capacity(struct system_status *status, struct world *world,
                 percent_of(status, earlier, resource_key(id, &list.items[i]), &list.items[i]);
             if (visitor)
                 visitor->visit(visitor->user, id, &list.items[i], (int)percent);
-            bool is_relevant = percent >= min_percent(type);
+            /* The threads of a frozen process stay busy, but they limit nothing. */
+            bool is_relevant = percent >= min_percent(type) && !component_at(world, id)->paused;
             bool busiest =
                 is_relevant && (status->busiest == 0 || percent > *max ||
                                 (percent == *max && wins_tie(status, world, upstream, id, type)));

@@ -239,6 +239,11 @@ static enum symptom find_symptom(const struct look *snapshot)
 static const char *check_causes(const char *headline, const struct scenario *scenario,
                                 struct outcome outcome)
 {
+    /* This sentence names no cause, so the one after it counts as the first. */
+    static const char trend[] = "The consumers are catching up. ";
+    if (strncmp(headline, trend, strlen(trend)) == 0)
+        headline += strlen(trend);
+
     struct claim claims[MAX_CLAIMS];
     const int count = read_claims(claims, headline, scenario);
     const enum symptom symptom = find_symptom(frame.looks[0]);

@@ -71,6 +71,35 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "Every request is failing."},
         {SCENARIO_SHOP, "burn redis-1 100%;run 3", "Another process competes for Redis's CPU.",
          "Requests are succeeding."},
+        {SCENARIO_SHOP, "link app-1 mysql-1 latency=40ms;run 4",
+         "The network to MySQL is slow. As a result, the server's pool is exhausted.", NULL},
+        {SCENARIO_SHOP, "cut app-1 mysql-1;run 3", "The server cannot reach MySQL.", NULL},
+        {SCENARIO_SHOP, "long-transaction db for 60s;run 1",
+         "A long transaction holds a lock in MySQL. No query is waiting for it.",
+         "Requests are succeeding."},
+        {SCENARIO_SHOP, "long-transaction db for 60s;run 1;alter-table db;run 2",
+         "A long transaction holds a lock in MySQL. Queries to MySQL queue behind a waiting ALTER "
+         "TABLE.",
+         NULL},
+        {SCENARIO_SHOP,
+         "set web queue=unlimited;run 3;fill-disk mysql-1;run 12;free-disk mysql-1;run 2",
+         "The server is still working through requests that have timed out. The connection pool of "
+         "the server is exhausted.",
+         NULL},
+        {SCENARIO_SHOP,
+         "run 3;pause web;run 1;resume web;run 6;set web maximumPoolSize=1 query_time=10ms;run 12",
+         "The connection pool of the server is exhausted.", NULL},
+        {ORDERS, "set cache appendonly=yes;run 1;fill-disk redis-1;run 3",
+         "Redis's disk is full. As a result, Redis refuses writes.", NULL},
+        {QUEUE,
+         "set mail threads=2;set mail-2 threads=2;set db statement_cost=1ms;stop mail;stop "
+         "mail-2;run 15;start mail;start "
+         "mail-2;run 5",
+         "The consumers are catching up. All threads of the consumer mail are busy. Messages are "
+         "waiting to be processed.",
+         NULL},
+        {CHAT, "set chat maxConnections=200;set users connections=300 timeout=1s;run 4",
+         "The server has reached its connection limit.", NULL},
         {TWO_SERVERS, "set users rate=600/s connections=1000;run 4",
          "Each server's CPU is saturated.", NULL},
         {TWO_SERVERS, "kill b;run 12", "b is down. a's CPU is saturated.", NULL},
@@ -120,6 +149,39 @@ static void the_timeline_names_a_fault_instead_of_its_command(void **state)
     struct lab *lab = play(SCENARIO_SHOP, "burn redis-1 100% for 30s;run 2");
     assert_shows(lab, "CPU contention at 2 s");
     close_lab(lab);
+
+    lab =
+        play(SCENARIO_SHOP, "slow-answers web 50% by=3s;run 1;slow-answers web 0%;pause web;run 1");
+    assert_hides(lab, "by=3s");
+    assert_shows(lab, "Freeze at 3 s");
+    close_lab(lab);
+
+    lab = play(SCENARIO_SHOP, "burn redis-1 100% for 1s;run 2");
+    assert_shows(lab, "cache: CPU contention ended");
+    close_lab(lab);
+}
+
+static void a_full_disk_is_one_fault(void **state)
+{
+    (void)state;
+    struct lab *lab = play(SCENARIO_SHOP, "fill-disk mysql-1;run 5");
+    assert_shows(lab, "Since the fault: downtime about 5 s.");
+    close_lab(lab);
+}
+
+static void the_backlog_stays_known_without_a_kafka_majority(void **state)
+{
+    (void)state;
+    struct lab *lab =
+        play("machine a\nmachine b\nmachine c\nmachine d\n"
+             "add kafka k1 on a partitions=6 replication.factor=3\nadd kafka k2 on b join=k1\nadd "
+             "kafka k3 on c join=k1\n"
+             "add client users on d to=k1,k2,k3 op=produce rate=100/s keys=1000\n"
+             "add worker mail on d from=k1,k2,k3 work=1ms auto-offset-reset=earliest\n",
+             "run 13;kill k1;run 20;kill k2;run 2");
+    assert_true(sum_metric(&lab->model.look, KIND_WORKER, "done") > 3000);
+    assert_true(sum_metric(&lab->model.look, KIND_WORKER, "backlog") < 100);
+    close_lab(lab);
 }
 
 static void a_repaired_fault_is_not_charged_with_later_damage(void **state)
@@ -167,6 +229,8 @@ int main(void)
         cmocka_unit_test(a_partition_is_one_event_of_the_isolated_host),
         cmocka_unit_test(the_timeline_names_a_fault_instead_of_its_command),
         cmocka_unit_test(a_repaired_fault_is_not_charged_with_later_damage),
+        cmocka_unit_test(a_full_disk_is_one_fault),
+        cmocka_unit_test(the_backlog_stays_known_without_a_kafka_majority),
         cmocka_unit_test(users_who_leave_miss_nothing),
         cmocka_unit_test(the_menu_locks_the_table_that_the_app_uses),
     };

@@ -1,0 +1,140 @@
+/* Compares the present with the last time at which the system was healthy. See aftermath.h. */
+#include "lab/app/view/aftermath.h"
+
+#include "lab/app/view/problems.h"
+#include "lab/app/view/status_bar.h"
+#include "lab/session/snapshot/metric_history.h"
+#include "lab/session/snapshot/root_cause.h"
+
+#define HEALTHY_SAMPLES 6
+#define ONSET_NS        (3 * SECOND_NS) /* The time that a fault may take to reach the users. */
+#define TREND_SAMPLES   6
+
+struct healthy_period {
+    uint32_t end; /* The index of the first sample after it, or 0 if there is no such period. */
+    int64_t offered;
+};
+
+static bool aftermath_is_healthy(const struct system_status *sample)
+{
+    return sample->response == STATUS_RESPONDING && !sample->failing && !sample->is_underserving &&
+           !sample->requests.offline &&
+           (uint64_t)sample->values[STATUS_LATENCY] < STATUS_DEFAULT_GOAL_NS;
+}
+
+static struct healthy_period aftermath_find_healthy_period(const struct look *snapshot)
+{
+    const struct status_history *history = &snapshot->tracks.status;
+    int64_t sum = 0, count = 0;
+    for (uint32_t i = status_history_until(history, snapshot->now_ns); i-- > 0;) {
+        if (!aftermath_is_healthy(&history->samples[i])) {
+            sum = count = 0;
+            continue;
+        }
+
+        /* The newest samples may already include the start of a peak. */
+        if (++count > HEALTHY_SAMPLES / 2)
+            sum += history->samples[i].offered;
+        if (count == HEALTHY_SAMPLES)
+            return (struct healthy_period){i + HEALTHY_SAMPLES, sum / (HEALTHY_SAMPLES / 2)};
+    }
+    return (struct healthy_period){0};
+}
+
+static bool aftermath_has_active_fault(const struct look *snapshot)
+{
+    const uint32_t faults =
+        (IMPAIRMENT_BIT(IMPAIRMENT_GC) - 1) & ~IMPAIRMENT_BIT(IMPAIRMENT_ABANDONED_REQUESTS);
+    for (const struct part *process = snapshot->parts;
+         process < snapshot->parts + snapshot->part_count; process++) {
+        const bool is_stopped =
+            catalog[process->kind]->process && !process->awaited && part_is_stopped(process);
+        if (is_stopped || process->is_starting ||
+            (process->impairments.present | process->impairments.suspected) & faults)
+            return true;
+    }
+
+    for (uint32_t i = 0; i < snapshot->call_count; i++)
+        if (snapshot->calls[i].cut)
+            return true;
+    return false;
+}
+
+static bool aftermath_began_with_fault(const struct frame_context *frame, unsigned side,
+                                       uint64_t onset_ns)
+{
+    for (const struct news *event = frame->events; event < frame->events + frame->event_count;
+         event++)
+        if ((event->injects_fault || trace_roles(event->what) & TRACE_IS_FAULT) &&
+            frame_context_has_event(frame, side, event) && event->time_ns + ONSET_NS >= onset_ns &&
+            event->time_ns <= onset_ns + SECOND_NS)
+            return true;
+    return false;
+}
+
+/* Random arrivals vary the load by up to a quarter. */
+static bool aftermath_exceeds_load(int64_t offered, struct healthy_period healthy)
+{
+    return 4 * offered > 5 * healthy.offered + 40;
+}
+
+/* Returns NULL if no server spends most of its work on clients that have given up. */
+static const char *aftermath_describe_wasted_work(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    for (const struct part *server = snapshot->parts;
+         server < snapshot->parts + snapshot->part_count; server++)
+        if (server->impairments.present & IMPAIRMENT_BIT(IMPAIRMENT_ABANDONED_REQUESTS))
+            return problems_describe_impairment(frame, problems_name_component(frame, side, server),
+                                                IMPAIRMENT_ABANDONED_REQUESTS);
+    return NULL;
+}
+
+const char *aftermath_describe_requests(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    const struct status_history *history = &snapshot->tracks.status;
+    const struct healthy_period healthy = aftermath_find_healthy_period(snapshot);
+    if (!healthy.end || healthy.end >= status_history_until(history, snapshot->now_ns) ||
+        aftermath_exceeds_load(snapshot->status.offered, healthy) ||
+        aftermath_has_active_fault(snapshot))
+        return NULL;
+
+    const struct system_status *onset = &history->samples[healthy.end];
+    const bool was_peak = onset->sent != 0 && aftermath_exceeds_load(onset->offered, healthy);
+    if (!was_peak && !aftermath_began_with_fault(frame, side, onset->now_ns))
+        return NULL;
+
+    const char *wasted_work = aftermath_describe_wasted_work(frame, side);
+    if (wasted_work)
+        return wasted_work;
+    if (was_peak)
+        return tr(frame->model->language, "The system has not yet recovered from the traffic peak.",
+                  "트래픽 급증의 여파에서 아직 회복하지 못했습니다.");
+    return tr(frame->model->language, "The system has not yet recovered from the fault.",
+              "장애의 여파에서 아직 회복하지 못했습니다.");
+}
+
+const char *aftermath_describe_backlog(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    int64_t growth = 0;
+    for (const struct part *consumer = snapshot->parts;
+         consumer < snapshot->parts + snapshot->part_count; consumer++) {
+        struct track lag;
+        int64_t earlier;
+        if (!root_cause_has_backlog(snapshot, consumer) ||
+            !track_named(snapshot, consumer, "lag", &lag))
+            continue;
+
+        const uint32_t now = look_sample_at(lag.chart, snapshot->now_ns);
+        if (now < TREND_SAMPLES || !track_at(&lag, now - TREND_SAMPLES, &earlier))
+            return NULL;
+        growth += lag.current - earlier;
+    }
+
+    if (growth >= 0)
+        return NULL;
+    return tr(frame->model->language, "The consumers are catching up.",
+              "컨슈머가 밀린 메시지를 따라잡고 있습니다.");
+}
