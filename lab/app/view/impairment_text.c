@@ -1,5 +1,7 @@
-/* Words what hinders a running process. See problems.h. */
+/* Words and lists what hinders the running processes. See problems.h. */
 #include "lab/app/view/problems.h"
+
+#include "lab/session/snapshot/root_cause.h"
 
 /* The Korean particles suit any name. */
 static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
@@ -30,6 +32,12 @@ static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
                                       "%s에서 이미 끊긴 DB 커넥션의 응답을 기다립니다."}},
     [IMPAIRMENT_INJECTED_ERRORS] = {{"%s returns errors.", "%s에서 에러를 반환합니다."}},
     [IMPAIRMENT_INJECTED_DELAYS] = {{"%s delays its responses.", "%s에서 응답을 지연시킵니다."}},
+    [IMPAIRMENT_DEADLOCKS] = {{"%s's transactions deadlock.",
+                               "%s의 트랜잭션에서 데드락이 발생합니다."}},
+    [IMPAIRMENT_POOL_TIMEOUTS] = {{"%s times out waiting for a pooled connection.",
+                                   "%s에서 커넥션 풀 대기 시간이 초과됩니다."}},
+    [IMPAIRMENT_UNKNOWN_SESSIONS] = {{"%s cannot find the users' sessions.",
+                                      "%s에서 사용자의 세션을 찾지 못합니다."}},
     [IMPAIRMENT_STANDBY_WAIT] = {{"%s's commits wait for a replica.",
                                   "%s의 커밋이 레플리카를 기다립니다."}},
     [IMPAIRMENT_CPU_CONTENTION] = {{"Another process competes for %s's CPU.",
@@ -51,4 +59,83 @@ const char *problems_describe_impairment(struct frame_context *frame, const char
 {
     const char *format = impairment_formats[impairment].in[frame->model->language];
     return problems_capitalize(frame, frame_context_print(frame, format, name));
+}
+
+/* RabbitMQ gives no other consumer the messages that it has delivered, until it notices the loss.
+ */
+static void problems_add_backlog(struct problems *problems, struct frame_context *frame,
+                                 unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    const enum language language = frame->model->language;
+    int64_t stuck = 0;
+    bool has_backlog = false;
+    for (const struct part *process = snapshot->parts;
+         process < snapshot->parts + snapshot->part_count; process++) {
+        stuck += process->impairments.stuck_messages;
+        has_backlog |= root_cause_has_backlog(snapshot, process);
+        if (process->kind == KIND_RABBITMQ) /* It may have no consumer at all. */
+            has_backlog |= look_number(snapshot, process, "ready") >
+                           ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered;
+    }
+
+    if (stuck > 1)
+        problems_add(problems, frame_context_print(frame,
+                                                   tr(language, "%s unacked messages are stuck.",
+                                                      "메시지 %s건이 ack 없이 묶여 있습니다."),
+                                                   frame_context_count(frame, stuck)));
+    else if (has_backlog)
+        problems_add(problems, tr(language, "Messages are waiting to be processed.",
+                                  "처리되지 않은 메시지가 밀려 있습니다."));
+}
+
+/* A fault of a host is stated once, for the process that matters most: one that it harms, or else
+ * the first that is no Sentinel. */
+static bool problems_stands_for_host(const struct look *snapshot, const struct part *process,
+                                     enum impairment impairment)
+{
+    const struct part *chosen = NULL;
+    for (const struct part *other = snapshot->parts; other < snapshot->parts + snapshot->part_count;
+         other++) {
+        if (other->machine != process->machine ||
+            !(other->impairments.present & IMPAIRMENT_BIT(impairment)))
+            continue;
+        if (other->kind != KIND_SENTINEL && other->impairments.harmful & IMPAIRMENT_BIT(impairment))
+            return other == process;
+        if (!chosen || chosen->kind == KIND_SENTINEL)
+            chosen = other;
+    }
+    return chosen == process;
+}
+
+static void problems_add_impairment(struct problems *problems, struct frame_context *frame,
+                                    unsigned side, const struct part *process,
+                                    enum impairment impairment)
+{
+    if (!(process->impairments.present & IMPAIRMENT_BIT(impairment)) ||
+        (impairment_is_of_host(impairment) &&
+         !problems_stands_for_host(frame->looks[side], process, impairment)))
+        return;
+
+    const char *name = problems_name_component(frame, side, process);
+    problems_add(problems, problems_describe_impairment(frame, name, impairment));
+    if (impairment_is_admin_lock(impairment) &&
+        !(process->impairments.harmful & IMPAIRMENT_BIT(impairment)))
+        problems_add(problems, tr(frame->model->language, "No query is waiting for it.",
+                                  "이 락을 기다리는 쿼리는 없습니다."));
+}
+
+void problems_add_impairments(struct problems *problems, struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    if (!frame->exploring)
+        problems_add_backlog(problems, frame, side);
+
+    /* A wait or a saturated resource is no problem until it is the cause of a symptom. */
+    for (enum impairment impairment = 0; !impairment_is_saturation(impairment); impairment++) {
+        if (impairment == IMPAIRMENT_STANDBY_WAIT || impairment == IMPAIRMENT_ABANDONED_REQUESTS)
+            continue;
+        for (uint32_t i = 0; i < snapshot->part_count; i++)
+            problems_add_impairment(problems, frame, side, &snapshot->parts[i], impairment);
+    }
 }

@@ -7,7 +7,6 @@
 #include "lab/app/view/picture.h"
 #include "lab/base/words/words.h"
 #include "lab/session/snapshot/job_name.h"
-#include "lab/session/snapshot/root_cause.h"
 #include "sim/net/sql.h"
 
 #define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
@@ -46,15 +45,18 @@ enum process_problem {
 /* A reader takes the first problem for the cause, so the problems are listed in this order. */
 enum process_importance { IMPORTANCE_CALLED, IMPORTANCE_IRREPLACEABLE, IMPORTANCE_SPARE };
 
-static void add_problem_sentence(struct problem_survey *survey, const char *sentence)
+void problems_add(struct problems *problems, const char *sentence)
 {
-    struct problems *problems = &survey->problems;
-    sentence = problems_capitalize(survey->frame, sentence);
     for (int i = 0; i < problems->count; i++)
         if (strcmp(problems->sentences[i], sentence) == 0)
             return;
     if (problems->count < PROBLEMS_MAX)
         problems->sentences[problems->count++] = sentence;
+}
+
+static void add_problem_sentence(struct problem_survey *survey, const char *sentence)
+{
+    problems_add(&survey->problems, problems_capitalize(survey->frame, sentence));
 }
 
 /* Returns 0 if the component has had no such event. */
@@ -479,56 +481,6 @@ static int64_t count_waiting_messages(const struct problem_survey *survey,
     return look_number(survey->snapshot, component, "inbound_queued");
 }
 
-static const char *describe_backlog(const struct problem_survey *survey)
-{
-    return PROBLEM_WORD("Messages are waiting to be processed.",
-                        "처리되지 않은 메시지가 밀려 있습니다.");
-}
-
-/* RabbitMQ gives no other consumer the messages that it has delivered, until it notices the loss.
- */
-static void survey_consumers(struct problem_survey *survey)
-{
-    const struct look *snapshot = survey->snapshot;
-    int64_t stuck = 0;
-    bool has_backlog = false;
-    for (uint32_t i = 0; i < snapshot->part_count && !survey->frame->exploring; i++) {
-        stuck += snapshot->parts[i].impairments.stuck_messages;
-        has_backlog |= root_cause_has_backlog(snapshot, &snapshot->parts[i]);
-    }
-
-    if (stuck > 1)
-        add_problem_sentence(survey, PROBLEM_TEXT("%s unacked messages are stuck.",
-                                                  "메시지 %s건이 ack 없이 묶여 있습니다.",
-                                                  frame_context_count(survey->frame, stuck)));
-    else if (has_backlog)
-        add_problem_sentence(survey, describe_backlog(survey));
-}
-
-/* A saturated resource is no problem until it is the cause of a symptom. */
-static void survey_impairments(struct problem_survey *survey)
-{
-    const struct look *snapshot = survey->snapshot;
-    for (enum impairment impairment = 0; !impairment_is_saturation(impairment); impairment++) {
-        uint32_t listed_host = 0;
-        for (const struct part *process = snapshot->parts;
-             process < snapshot->parts + snapshot->part_count; process++) {
-            if (!(process->impairments.present & IMPAIRMENT_BIT(impairment)) ||
-                process->machine == listed_host || impairment == IMPAIRMENT_STANDBY_WAIT ||
-                impairment == IMPAIRMENT_ABANDONED_REQUESTS)
-                continue;
-            listed_host = process->machine;
-            add_problem_sentence(
-                survey, problems_describe_impairment(survey->frame,
-                                                     name_in_picture(survey, process), impairment));
-            if (impairment_is_admin_lock(impairment) &&
-                !(process->impairments.harmful & IMPAIRMENT_BIT(impairment)))
-                add_problem_sentence(survey, PROBLEM_WORD("No query is waiting for it.",
-                                                          "이 락을 기다리는 쿼리는 없습니다."));
-        }
-    }
-}
-
 /* Returns NULL if the component works at its usual speed. */
 static const char *describe_degradation(const struct problem_survey *survey,
                                         const struct part *component)
@@ -550,9 +502,6 @@ static const char *describe_degradation(const struct problem_survey *survey,
     if (fsync_ns >= PROBLEM_SLOW_FSYNC_NS)
         return PROBLEM_TEXT("The disk is slow (fsync: %s).", "디스크가 느립니다(fsync %s).",
                             frame_context_value(frame, UNIT_DURATION, (int64_t)fsync_ns));
-    if (!frame->exploring && component->kind == KIND_RABBITMQ &&
-        look_number(snapshot, component, "ready") > PROBLEM_MIN_BACKLOG + snapshot->status.offered)
-        return describe_backlog(survey);
     int64_t backlog = count_waiting_messages(survey, component);
     if (backlog <= PROBLEM_MIN_BACKLOG || backlog <= look_number(snapshot, component, "due"))
         return NULL;
@@ -580,8 +529,7 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);
     survey.problems.spare_end = survey.problems.count;
-    survey_consumers(&survey);
-    survey_impairments(&survey);
+    problems_add_impairments(&survey.problems, frame, side);
 
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];

@@ -36,4 +36,13 @@ bool problems_use_role_names(const struct frame_context *frame);
 /* Capitalizes a sentence that begins with a role. A component's own name keeps its case. */
 const char *problems_capitalize(struct frame_context *frame, const char *sentence);
 
+/* --- Between problems.c and impairment_text.c ---------------------------------------------------
+ */
+
+/* Adds the sentence unless it is listed already, or the list is full. */
+void problems_add(struct problems *problems, const char *sentence);
+/* Adds the consumers' backlog, and the faults of running processes and of their hosts. */
+void problems_add_impairments(struct problems *problems, struct frame_context *frame,
+                              unsigned side);
+
 #endif

@@ -26,6 +26,10 @@ enum impairment {
     IMPAIRMENT_DEAD_CONNECTIONS,
     IMPAIRMENT_INJECTED_ERRORS,
     IMPAIRMENT_INJECTED_DELAYS,
+    /* These three explain most of a server's errors so far, and are never `present`. */
+    IMPAIRMENT_DEADLOCKS,
+    IMPAIRMENT_POOL_TIMEOUTS,
+    IMPAIRMENT_UNKNOWN_SESSIONS,
     IMPAIRMENT_STANDBY_WAIT,
     IMPAIRMENT_ABANDONED_REQUESTS, /* Any long queue leads to this, so it is never `harmful`. */
     IMPAIRMENT_CONNECTION_LIMIT,
@@ -59,6 +63,12 @@ struct impairments {
 static inline bool impairment_is_saturation(enum impairment impairment)
 {
     return impairment >= IMPAIRMENT_GC;
+}
+
+static inline bool impairment_is_of_host(enum impairment impairment)
+{
+    return impairment <= IMPAIRMENT_DISK_FULL || impairment == IMPAIRMENT_CPU_CONTENTION ||
+           impairment == IMPAIRMENT_DISK_CONTENTION;
 }
 
 static inline bool impairment_is_admin_lock(enum impairment impairment)

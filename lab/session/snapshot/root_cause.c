@@ -11,7 +11,6 @@
 #define NEXT_LIMIT_PERCENT 88
 #define FULL_POOL_PERCENT  95
 #define SLOW_NS            (200 * (int64_t)MS_NS)
-#define MIN_BACKLOG        20 /* A burst of messages briefly queues fewer than this. */
 
 struct cause_search {
     const struct look *snapshot;
@@ -271,10 +270,26 @@ static void root_cause_prepend_lost_capacity(struct cause_search *search)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Returns the impairments that explain what a process has done wrong, although nothing waits. */
-static uint32_t root_cause_explain_error(const struct part *process, enum failure_reason reason)
+static uint32_t root_cause_explain_error(const struct look *snapshot, const struct part *process,
+                                         enum failure_reason reason)
 {
-    if (part_keeps(process) && (reason == REASON_ERROR || reason == REASON_CANNOT_PERSIST))
+    static const struct {
+        const char *metric;
+        enum impairment impairment;
+    } error_counters[] = {{"deadlocks", IMPAIRMENT_DEADLOCKS},
+                          {"pool_timeouts", IMPAIRMENT_POOL_TIMEOUTS},
+                          {"sessions_unknown", IMPAIRMENT_UNKNOWN_SESSIONS}};
+    if (reason != REASON_ERROR && reason != REASON_CANNOT_PERSIST)
+        return 0;
+    if (part_keeps(process))
         return process->impairments.present & IMPAIRMENT_DISK_FAULTS;
+    if (process->kind != KIND_SERVER || process->impairments.harmful)
+        return 0;
+
+    for (size_t i = 0; i < sizeof error_counters / sizeof *error_counters; i++)
+        if (2 * look_number(snapshot, process, error_counters[i].metric) >
+            look_number(snapshot, process, "errors"))
+            return IMPAIRMENT_BIT(error_counters[i].impairment);
     return 0;
 }
 
@@ -314,9 +329,10 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
         search.full_pool = (struct root_cause){origin, .reason = reason};
 
     if (origin && root_cause_is_downstream(reason)) {
-        root_causes_add_impairments(&search.causes, origin,
-                                    root_cause_explain_error(origin, reason));
         root_cause_visit(&search, origin);
+        if (!search.causes.count && (part_keeps(origin) || !search.suspects.count))
+            root_causes_add_impairments(&search.causes, origin,
+                                        root_cause_explain_error(snapshot, origin, reason));
     } else if (origin) {
         if (part_is_stopped(origin) || origin->is_starting)
             root_cause_visit(&search, origin);
@@ -385,7 +401,7 @@ static const struct partition_assignment *root_cause_find_assignment(const struc
 static bool root_cause_is_idle_member(const struct look *snapshot, const struct part *consumer)
 {
     const struct partition_assignment *assignment = root_cause_find_assignment(snapshot, consumer);
-    return assignment && assignment->lag + assignment->unassigned_lag <= MIN_BACKLOG;
+    return assignment && assignment->lag + assignment->unassigned_lag <= ROOT_CAUSE_MIN_BACKLOG;
 }
 
 bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer)
@@ -394,12 +410,13 @@ bool root_cause_has_backlog(const struct look *snapshot, const struct part *cons
         root_cause_is_idle_member(snapshot, consumer))
         return false;
     if (consumer->impairments.stuck_messages > 1 ||
-        look_number(snapshot, consumer, "backlog") > MIN_BACKLOG + snapshot->status.offered)
+        look_number(snapshot, consumer, "backlog") >
+            ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered)
         return true;
 
     /* RabbitMQ hides a backlog in the prefetch. Kafka's lag also counts what awaits a commit. */
     return look_broker(snapshot, consumer, KIND_RABBITMQ) &&
-           look_number(snapshot, consumer, "lag") > MIN_BACKLOG &&
+           look_number(snapshot, consumer, "lag") > ROOT_CAUSE_MIN_BACKLOG &&
            look_number(snapshot, consumer, "oldest") > (int64_t)SECOND_NS;
 }
 

@@ -10,7 +10,8 @@
 
 #include "lab/session/snapshot/look.h"
 
-#define ROOT_CAUSES_MAX 4
+#define ROOT_CAUSES_MAX        4
+#define ROOT_CAUSE_MIN_BACKLOG 20 /* A burst of messages briefly queues fewer than this. */
 
 struct root_cause {
     const struct part *component;
