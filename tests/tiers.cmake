@@ -58,6 +58,8 @@ label_tests(lua IN lab/lua)
 label_tests(analysis IN lab/tools/limit lab/tools/spof lab/tools/sweep NAMED app_twins spof_pairs)
 label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_menu menu_rows)
 label_tests(smoke NAMED import test_serve sweep capacity_limits limit_progress "incident_01-.*")
+# These are short, and each checks many rules of the importer or the review.
+label_tests(smoke NAMED "import_(files|redis|spring)" "review_(facts|properties|server)")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons fix_shortcuts_all lesson_check why numbers question_layout "paused_.*_figures" picture_modes

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "lab/base/paste/chat.h"
+#include "lab/base/paste/questions.h"
 #include "sim/engine/text.h"
 
 static struct chat chat = {.splits_questions = true};
@@ -88,11 +89,25 @@ static void only_questions_count_towards_the_limit(void **state)
     }
 }
 
+static void a_topic_is_short_and_has_no_sentence_ending(void **state)
+{
+    static const char *const topics[] = {"Redis AOF", "Node.js and WebSocket", "다중 서버 세션",
+                                         "Redis AOF and RDB on slow disks"};
+    static const char *const statements[] = {"Redis was new.", "Thanks!", "Redis는 어렵다",
+                                             "책을 정리했음", "Redis AOF and RDB on a slow disk"};
+    (void)state;
+    for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
+        assert_false(question_is_statement(topics[i]));
+    for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
+        assert_true(question_is_statement(statements[i]));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_layout_yields_its_questions),
         cmocka_unit_test(only_questions_count_towards_the_limit),
+        cmocka_unit_test(a_topic_is_short_and_has_no_sentence_ending),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -228,11 +228,47 @@ static void plain_mode_offers_the_markdown_and_the_brief(void **state)
 
 #define brief_test(test) cmocka_unit_test_setup_teardown(test, copy_data_with_brief, remove_data)
 
+/* Each topic has its tour, its answer, both or neither seen. After a topic's takeaways, the path
+ * leads to the nearest unfinished later topic, and only then back to one whose answer is unseen. */
+static void the_path_never_returns_to_a_skipped_tour(void **state)
+{
+    enum { END = -1 };
+    static const struct {
+        const char *seen; /* For each topic: Tour, Answer, Both or neither. */
+        int after, next;
+    } cases[] = {{"ABBBBBB", 6, END}, {"BBABABB", 5, END}, {"BBBBBBA", 6, END}, {"A-BBBBB", 6, 1},
+                 {"ABTB-BB", 6, 2},   {"-BBB-B-", 2, 4},   {"-BBBABB", 2, 4},   {"BA-BBBB", 3, 2}};
+    (void)state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        struct model *model = &lab->model;
+        const struct path_topic *topics = path_list_topics(model)->topics;
+        for (int k = 0; k < STORY_COUNT; k++) {
+            const struct path_item *item = path_get_item(model, topics[k].takeaways);
+            if (strchr("TB", cases[i].seen[k]))
+                path_mark_seen(model, PATH_TOUR, item->experiment,
+                               (int)(item->tour - item->experiment->tours));
+            if (strchr("AB", cases[i].seen[k]))
+                path_mark_seen(model, PATH_ANSWER, item->experiment, item->question);
+        }
+
+        const int next = cases[i].next;
+        uint32_t expected = PATH_BRIEF_STEP;
+        if (next != END)
+            expected = topics[next].steps[cases[i].seen[next] == 'T'];
+        if (path_find_next(model, topics[cases[i].after].takeaways) != expected)
+            fail_msg("%s leads to the wrong step after topic %d", cases[i].seen, cases[i].after);
+        close_lab(lab);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         brief_test(only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents),
         brief_test(a_brief_that_was_played_early_leads_to_the_next_topic),
+        brief_test(the_path_never_returns_to_a_skipped_tour),
         brief_test(home_offers_the_brief_until_a_passed_design_is_stored),
         brief_test(data_without_the_brief_leads_to_an_incident),
         brief_test(the_ending_fits_below_the_takeaways_of_each_topic),

@@ -2,6 +2,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
+#include "tests/unit/fixtures/play_plain.h"
 
 #include "lab/main/page_bridge.h"
 #include "lab/modes/beliefs/state.h"
@@ -260,16 +261,76 @@ static void a_run_does_not_cost_a_meeting_its_takeaways(void **state)
     kill_lab(lab);
 }
 
+static void assert_guesses_are_stored(struct lab *lab, const struct where *place)
+{
+    const struct beliefs *list = beliefs_get_list(&lab->model);
+    const struct beliefs_round *round = beliefs_get_round(&lab->model);
+    struct progress *reopened = open_good(place);
+    for (int i = 0; i < list->count; i++)
+        assert_int_equal(belief_load_guess(reopened, &list->items[i], round->meeting_ms),
+                         round->guesses[i]);
+    progress_close(reopened);
+}
+
+/* The rounds give each belief different guesses, so that an earlier round's record would show. */
+static void the_progress_file_follows_every_guess_and_every_new_round(void **state)
+{
+    struct lab *lab = start_with_progress(*state, LANGUAGE_EN);
+    const int count = beliefs_get_list(&lab->model)->count;
+    location_go(&lab->model, "#list=beliefs");
+    press(lab, KEY_CODE_ENTER);
+
+    for (int round = 0; round < 2; round++) {
+        for (int i = 0; i < count; i++) {
+            const int choice = (i + round) % (BELIEF_VERDICTS - BELIEF_TRUE);
+            type(lab, (const char[]){(char)('1' + choice), 0});
+            assert_guesses_are_stored(lab, *state);
+            press(lab, KEY_CODE_ENTER);
+            assert_int_equal(beliefs_get_guesses(&lab->model, 0)[i], BELIEF_TRUE + choice);
+            assert_guesses_are_stored(lab, *state);
+            press(lab, KEY_CODE_ENTER);
+        }
+
+        type(lab, "R");
+        assert_int_equal(beliefs_count_guesses(&lab->model, 0), 0);
+        assert_guesses_are_stored(lab, *state);
+    }
+    kill_lab(lab);
+}
+
+static void plain_mode_takes_only_the_numbers_of_its_choices(void **unused)
+{
+    (void)unused;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    location_go(&lab->model, "#list=beliefs");
+    char *output = play_plain(lab, "0\n15\n12\n0\n4\n\nw\n");
+    assert_contains(output, "12/14  HTTP/1.1 reuses");
+    assert_null(strstr(output, "Enter continues"));
+    assert_null(strstr(output, "Handshakes"));
+    assert_int_equal(beliefs_get_round(&lab->model)->index, 11);
+    assert_int_equal(beliefs_count_guesses(&lab->model, 0), 0);
+    free(output);
+
+    /* A number after the verdict changes no guess. */
+    ASSERT_PLAIN_PRINTS(lab, "1\n3\nlist\n", "Type 1, 2 or 3", "Enter continues", "Type a number");
+    assert_int_equal(beliefs_get_guesses(&lab->model, 0)[11], BELIEF_TRUE);
+    assert_int_equal(beliefs_count_guesses(&lab->model, 0), 1);
+    ASSERT_PLAIN_PRINTS(lab, "\n", "Type a number", "\n1/14  ");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_verdict_waits_for_a_guess_and_for_its_figures),
         cmocka_unit_test(escape_and_back_return_from_the_run),
         WITH_FOLDER(home_resumes_after_a_restart_and_the_end_leads_to_the_path),
+        WITH_FOLDER(the_progress_file_follows_every_guess_and_every_new_round),
         cmocka_unit_test(the_arrows_keep_each_beliefs_own_guess),
         cmocka_unit_test(a_run_shows_only_the_rows_that_its_belief_compares),
         cmocka_unit_test(a_finger_can_guess_and_watch),
         WITH_FOLDER(a_link_opens_a_belief_in_plain_mode),
+        cmocka_unit_test(plain_mode_takes_only_the_numbers_of_its_choices),
         WITH_FOLDER(a_meeting_keeps_its_own_guesses_and_records_the_verdicts),
         WITH_FOLDER(a_run_does_not_cost_a_meeting_its_takeaways)};
     return cmocka_run_group_tests(tests, NULL, NULL);

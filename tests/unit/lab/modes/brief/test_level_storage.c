@@ -116,11 +116,95 @@ static void the_passes_of_0_14_0_get_their_ticks(void **state)
     place_remove(&place);
 }
 
+/* `marks` has a letter for each level: Passed, passed with Hints, or only a hint without a pass. */
+static void assert_marks(const char *marks)
+{
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    for (uint32_t level = 1; level <= SMALL_LEVEL_COUNT; level++) {
+        if (strchr("Hh", marks[level - 1]))
+            assert_true(progress_level_store(lab->model.progress, PATH_BRIEF_ID, LEVEL_HINTED,
+                                             level, "", NOW));
+        if (strchr("PH", marks[level - 1]))
+            assert_true(progress_level_store(lab->model.progress, PATH_BRIEF_ID, LEVEL_PASSED,
+                                             level, "fix1", NOW));
+    }
+
+    char styled[2048] = "", list[2048], *rest = list;
+    const struct path_levels levels = path_read_levels(&lab->model);
+    const struct brief *brief = open_stored_level(lab)->brief;
+    assert_int_equal(stored_levels_append_list(&TEXT(styled), &lab->model, brief, LANGUAGE_EN),
+                     levels.passed_count);
+    ui_unstyled(list, sizeof list, styled);
+
+    for (int i = 0; i < SMALL_LEVEL_COUNT; i++) {
+        const bool is_passed = strchr("PH", marks[i]) != NULL, used_hints = marks[i] == 'H';
+        char expected[64] = "";
+        text_printf(&TEXT(expected), "%s %d  Crash%s", is_passed ? "✓" : "○", i + 1,
+                    used_hints ? "  with hints" : "");
+        assert_string_equal(strsep(&rest, "\n"), expected);
+        assert_int_equal(levels.levels[i].is_passed, is_passed);
+        assert_int_equal(levels.levels[i].used_hints, used_hints);
+    }
+    kill_program(lab);
+    place_remove(&place);
+}
+
+static void each_mark_is_on_its_own_level(void **state)
+{
+    (void)state;
+    assert_marks("HPPP");
+    assert_marks("PHP-");
+    assert_marks("hP-H");
+    assert_marks("-PhP");
+}
+
+static void each_listed_brief_has_its_own_status(void **state)
+{
+    char output[1];
+    (void)state;
+    assert_int_equal(shell_run("cd \"$OUTAGE_SOURCE/briefs\" && cp -r notifications sale-database "
+                               "shop-sessions \"$OUTAGE_DATA/briefs\"",
+                               output, sizeof output),
+                     0);
+    struct where place = place_make();
+    struct lab *lab = start_program(&place);
+    const struct saved_design designs[] = {
+        {.brief = "sale-database", .passed = true, .won = 9000, .cents = 900},
+        {.brief = "sale-database", .passed = true, .won = 5000, .cents = 500},
+        {.brief = "sale-database", .passed = true, .won = 7000, .cents = 700},
+        {.brief = "sale-database", .won = 1000, .cents = 100},
+        {.brief = "shop-sessions", .won = 2000, .cents = 200}};
+    for (size_t i = 0; i < sizeof designs / sizeof *designs; i++) {
+        char script[32] = "";
+        text_printf(&TEXT(script), "machine host-%zu\n", i);
+        assert_true(progress_design(lab->model.progress, &designs[i], script, NOW + i));
+    }
+
+    screen_enter(&lab->model, "briefs", 0);
+    const struct briefs *briefs = briefs_of(&lab->model);
+    assert_int_equal(briefs->count, 4);
+    for (uint32_t i = 0; i < briefs->count; i++) {
+        const struct listed_brief *entry = &briefs->entries[i];
+        const bool has_passed = strstr(entry->folder, "sale-database") != NULL;
+        assert_int_equal(entry->number, i);
+        assert_int_equal(entry->level_count, i == 0 ? SMALL_LEVEL_COUNT : 0);
+        assert_int_equal(entry->has_passed, has_passed);
+        assert_int_equal(entry->is_started, has_passed || strstr(entry->folder, "shop-sessions"));
+        assert_int_equal(entry->best_cost.won, has_passed ? 5000 : 0);
+        assert_int_equal(entry->best_cost.cents, has_passed ? 500 : 0);
+    }
+    kill_program(lab);
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {small_levels_test(passing_again_keeps_the_next_design),
                                        small_levels_test(two_windows_keep_each_others_levels),
                                        small_levels_test(a_pass_and_its_hints_survive_a_kill),
+                                       small_levels_test(each_mark_is_on_its_own_level),
+                                       small_levels_test(each_listed_brief_has_its_own_status),
                                        small_levels_test(the_passes_of_0_14_0_get_their_ticks)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -126,6 +126,38 @@ static void a_route_that_throws_is_told_so(void **state)
     close_lab(lab);
 }
 
+/* These are quick rows of shortcuts.tsv, for reasons that no other test here has. */
+static void each_other_shortcut_is_found(void **state)
+{
+    static const struct {
+        uint32_t lesson;
+        const char *verdict, *commands;
+    } rows[] = {
+        {1, "dodged", "add store spare on app-1 && set orders to=spare"},
+        {15, "fallback", "set shop fallback=yes connectionTimeout=250ms calls_timeout=250ms"},
+        {22, "constant", "edit show-price replace select \"price = select prices 2\""},
+        {22, "steps", "edit change-price replace commit \"throw no; commit\""},
+        {22, "pending",
+         "set seller timeout=10min && edit change-price add \"sleep 100s\" before begin"},
+        {22, "result", "set shop read_from=\"\" && edit show-price add \"return sold-out\""},
+        {23, "not-atomic",
+         "route order \"begin; insert orders id; commit; insert outbox id\" && set shop "
+         "scheduled=relay"},
+        {25, "hard-coded", "route search \"if id > 501 return; if id > 100 throw limited\""},
+        {27, "measurement", "route order \"insert orders 1 catch error\""},
+        {27, "request-id", "route order \"insert orders id\""}};
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        if (i == 0 || rows[i].lesson != rows[i - 1].lesson) {
+            model_home(&lab->model);
+            skip_to_fix(lab, lesson_numbered(lab, rows[i].lesson));
+        }
+        assert_verdict(lab, rows[i].commands, rows[i].verdict, "");
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -138,6 +170,7 @@ int main(void)
         ON_SKELETON(an_alert_must_be_silent_on_a_healthy_system),
         cmocka_unit_test(a_route_must_keep_its_data),
         cmocka_unit_test(a_route_that_throws_is_told_so),
+        cmocka_unit_test(each_other_shortcut_is_found),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -273,6 +273,57 @@ static void a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker(v
     close_lab(lab);
 }
 
+static void the_member_with_the_fewest_answers_is_asked_first(void **state)
+{
+    /* Each question has an asker's initial, and is Answered, Undecided or Discussed. */
+    static const struct {
+        const char *askers, *outcomes;
+        int next;
+    } cases[] = {{"mmj", "AUU", 2},     {"jmm", "UUA", 0},        {"mj", "UU", 0},
+                 {"mmmjj", "AAUAU", 4}, {"mjsmjs", "UUUADA", 1},  {"mmjj", "DUDU", 1},
+                 {"mmmjj", "DDUAU", 2}, {"mj", "AD", CHOICE_NONE}};
+    static const enum planner_outcome outcomes[] = {
+        ['A'] = PLANNER_ANSWERED, ['U'] = PLANNER_UNDECIDED, ['D'] = PLANNER_DISCUSSED};
+    static struct planner_draft draft;
+    (void)state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        draft.count = (uint32_t)strlen(cases[i].askers);
+        for (uint32_t k = 0; k < draft.count; k++)
+            draft.questions[k] = (struct planner_question){
+                .asker = {cases[i].askers[k]}, .outcome = outcomes[(size_t)cases[i].outcomes[k]]};
+        if (planner_draft_find_undecided(&draft) != cases[i].next)
+            fail_msg("%s %s: question %d is asked", cases[i].askers, cases[i].outcomes,
+                     planner_draft_find_undecided(&draft));
+    }
+}
+
+/* Four of the five runs fit, and Joon's only question comes last. */
+static void the_members_take_turns_for_the_meetings_time(void **state)
+{
+    static const char *const questions[] = {SPOF_QUESTION, SOCKET_QUESTION, HEADER_QUESTION,
+                                            LOSS_QUESTION, CACHE_QUESTION};
+    enum { COUNT = sizeof questions / sizeof *questions };
+    static struct chat_entry entries[COUNT];
+    (void)state;
+    struct lab *lab = open_planner(LANGUAGE_EN);
+    struct planner_draft *draft = planner_draft_of(&lab->model);
+    for (int i = 0; i < COUNT; i++) {
+        text_add(&TEXT(entries[i].text), questions[i]);
+        text_add(&TEXT(entries[i].name), i == COUNT - 1 ? "Joon" : "Mina");
+    }
+
+    /* The second fill keeps these choices, however sure the ranking is. */
+    planner_draft_fill(&lab->model, entries, COUNT);
+    for (int i = 0; i < COUNT; i++)
+        draft->questions[i].choice = 0;
+    planner_draft_fill(&lab->model, entries, COUNT);
+    for (int i = 0; i < COUNT; i++)
+        assert_int_equal(draft->questions[i].outcome,
+                         i == COUNT - 2 ? PLANNER_NO_TIME : PLANNER_ANSWERED);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -280,6 +331,8 @@ int main(void)
         cmocka_unit_test(each_candidate_is_chosen_by_its_digit),
         cmocka_unit_test(one_key_discusses_the_rest_and_esc_loses_nothing),
         cmocka_unit_test(a_full_meeting_asks_nothing_and_keeps_every_question),
+        cmocka_unit_test(the_member_with_the_fewest_answers_is_asked_first),
+        cmocka_unit_test(the_members_take_turns_for_the_meetings_time),
         cmocka_unit_test(taps_give_a_question_the_time_of_another),
         cmocka_unit_test(questions_beyond_the_agenda_share_its_discussions),
         cmocka_unit_test(notes_become_a_meeting_of_their_questions),
