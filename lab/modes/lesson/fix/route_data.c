@@ -50,6 +50,35 @@ static bool route_data_generates_key(const struct flow_access *access)
            (access->key.data || (access->key.inputs & (FLOW_CLOCK | FLOW_RANDOM | FLOW_ANY_ROWS)));
 }
 
+static bool route_data_has_same_sources(const struct flow_sources *before,
+                                        const struct flow_sources *after)
+{
+    return before->inputs == after->inputs && before->data == after->data &&
+           (before->is_computed || !after->is_computed);
+}
+
+/* A step must stay with the user or the item that it was about. Another unique number gives the
+ * same counts, so no metric shows that the coupons went to nobody. */
+static bool route_data_keeps_owner(const struct flow_access *before,
+                                   const struct flow_access *after)
+{
+    const unsigned owners = FLOW_KEY | FLOW_USER;
+    const bool is_insert = before->step->type == STEP_INSERT;
+    if (route_data_generates_key(before))
+        return true;
+
+    /* A new row may have any key if its value names the owner. */
+    if (before->key.inputs & owners)
+        return route_data_has_same_sources(&before->key, &after->key) ||
+               (is_insert && route_data_has_same_sources(&before->key, &after->value));
+
+    /* A request's row may get a generated key, but a user can send more than one request. */
+    if (is_insert)
+        return !(after->key.inputs & owners);
+    return (!before->key.data || after->key.data) &&
+           !(after->key.inputs & ~before->key.inputs & FLOW_RANDOM);
+}
+
 static bool route_data_keeps_key(const struct flow_access *before, const struct flow_access *after)
 {
     const enum step_class class = step_class_of(before->step->type);
@@ -58,6 +87,8 @@ static bool route_data_keeps_key(const struct flow_access *before, const struct 
                ((class == STEP_CLASS_REDIS && !before->is_cached_row) ||
                 before->key.constant == after->key.constant);
     if (class == STEP_CLASS_QUEUE && route_flow_is_constant(&before->key))
+        return false;
+    if (!route_data_keeps_owner(before, after))
         return false;
 
     /* A row that belongs to a user or a request is lost to them under a computed key. */
@@ -70,6 +101,9 @@ static bool route_data_keeps_key(const struct flow_access *before, const struct 
 static bool route_data_keeps_value(const struct flow_access *before,
                                    const struct flow_access *after)
 {
+    if (!route_flow_is_constant(&before->value) &&
+        (after->value.inputs & ~before->value.inputs & FLOW_RANDOM))
+        return false;
     if (before->value.data)
         return after->value.data || after->step->type == STEP_INCR;
     return route_flow_is_constant(&before->value) || !route_flow_is_constant(&after->value);

@@ -33,8 +33,9 @@ static struct flow_sources route_flow_term(const struct flow_scope *scope,
             break;
         return (struct flow_sources){.inputs = FLOW_VARYING | FLOW_RANDOM};
     case TERM_KEY:
+        return (struct flow_sources){.inputs = FLOW_VARYING | FLOW_KEY};
     case TERM_USER:
-        return (struct flow_sources){.inputs = FLOW_VARYING};
+        return (struct flow_sources){.inputs = FLOW_VARYING | FLOW_USER};
     case TERM_ABSENT:
     case TERM_NUMBER:
     case TERM_NIL:

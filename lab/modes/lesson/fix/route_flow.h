@@ -10,6 +10,8 @@ enum flow_input {
     FLOW_VARYING = 4,  /* A key, a user, a random number or a remainder. */
     FLOW_ANY_ROWS = 8, /* The step picks its own keys, as `limit` and AUTO_INCREMENT do. */
     FLOW_RANDOM = 16,  /* A random number, which is also FLOW_VARYING. */
+    FLOW_KEY = 32,     /* The item that was requested, which is also FLOW_VARYING. */
+    FLOW_USER = 64,    /* The sender, which is also FLOW_VARYING. */
 };
 
 /* What a term depends on. It is a constant if it has neither inputs nor data. */

@@ -88,6 +88,17 @@ static unsigned route_work_list_inputs(const struct route_line *line)
     return variables;
 }
 
+/* A handler that writes is a second attempt, whereas any other one drops the write. */
+static bool route_work_swallows_error(const struct world *world, const struct route_line *line,
+                                      const char *metric)
+{
+    const name_id error = name_lookup(world, metric);
+    return error >= NAME_TIMEOUT && error <= NAME_REFUSED &&
+           (line->caught_error == error || line->caught_error == NAME_ERROR) &&
+           step_is_sql(&line->step) && !line->variable &&
+           !step_has_trait(line->handler.type, TRAIT_WRITES);
+}
+
 static bool route_work_hides_metric(const struct world *world, const struct route_line *line,
                                     const char *metric)
 {
@@ -95,13 +106,7 @@ static bool route_work_hides_metric(const struct world *world, const struct rout
     if (list_has("stale_age stale_reads", metric))
         return line->step.type == STEP_GET &&
                !component_find(world, name_text(world, line->step.name));
-
-    /* A handler that writes is a second attempt, whereas any other one drops the write. */
-    const name_id error = name_lookup(world, metric);
-    return error >= NAME_TIMEOUT && error <= NAME_REFUSED &&
-           (line->caught_error == error || line->caught_error == NAME_ERROR) &&
-           step_is_sql(&line->step) && !line->variable &&
-           !step_has_trait(line->handler.type, TRAIT_WRITES);
+    return route_work_swallows_error(world, line, metric);
 }
 
 /* Adds the values that any route inserts into a table, such as the time from which an age counts.
@@ -154,6 +159,8 @@ static struct route_work route_work_read(const struct fix_table *table, const st
                                          uint32_t id)
 {
     const char *name = component_at(world, id)->name;
+    const struct route_definition *definition =
+        route_definition_at(world, route_of(world, id)->definition);
     struct route_work work = {.has_run = route_of(world, id)->runs != 0,
                               .is_entry = route_work_is_entry(world, name),
                               .defined = route_work_count(world, id, LINES_DEFINED),
@@ -168,6 +175,9 @@ static struct route_work route_work_read(const struct fix_table *table, const st
         work.is_measured = true;
         work.measurement =
             route_work_hash_measurement(work.measurement, world, id, column->metric.name);
+        for (uint32_t i = 0; i < definition->line_count; i++)
+            work.swallows_errors |=
+                route_work_swallows_error(world, &definition->lines[i], column->metric.name);
     }
     return work;
 }

@@ -1,4 +1,6 @@
 /* Explains why a change is no fix although it may meet the goals. */
+#include <string.h>
+
 #include "lab/modes/lesson/fix/fix.h"
 
 /* A text may name the row's culprit, and then its skipped step. */
@@ -6,8 +8,8 @@ static const struct words shortcut_formats[SHORTCUTS] = {
     [SHORTCUT_LOAD] = {{"A fix must serve the same load, but this one changes the load of %s.",
                         "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다."}},
     [SHORTCUT_UNSERVED] =
-        {{"A fix must still do the work, but most of the work of %s was not done.",
-          "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 않았습니다."}},
+        {{"A fix must still do the work, but %s is no longer in use.",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s 구성 요소를 더 이상 사용하지 않습니다."}},
     [SHORTCUT_STEPS] =
         {{"A fix must still do the work, but the route %s skips reads or writes.",
           "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 읽기나 쓰기를 건너뜁니다."}},
@@ -104,26 +106,91 @@ static void shortcut_add_unserved_client(struct text *out, enum language languag
     if (client->refused)
         text_printf(out, tr(language, " Errors: %s.", " 에러: %s건."),
                     GROUPED((uint64_t)client->refused));
+    if (client->timed_out)
+        text_printf(out, tr(language, " Timeouts: %s.", " 타임아웃: %s건."),
+                    GROUPED((uint64_t)client->timed_out));
+}
+
+static void shortcut_add_unserved(struct text *out, enum language language,
+                                  const struct work_count *work)
+{
+    if (work->kind == KIND_CLIENT)
+        shortcut_add_unserved_client(out, language, work);
+    else if (work->kind == KIND_TABLE)
+        text_printf(out,
+                    tr(language, "A fix must still store the data, but the table %s has no rows.",
+                       "해결책은 데이터를 계속 저장해야 하는데, %s 테이블에 행이 하나도 없습니다."),
+                    work->component);
+    else
+        text_printf(out,
+                    tr(language,
+                       "A fix must still do the work, but the route %s ran no SQL statement.",
+                       "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 SQL을 전혀 실행하지 "
+                       "않았습니다."),
+                    work->component);
+}
+
+static void shortcut_add_cheat(struct text *out, enum language language, const struct trial *trial)
+{
+    if (trial->cheat_reason == CHEAT_ROUTE_TIME)
+        text_printf(out,
+                    tr(language,
+                       "The route %s declares a shorter time than any option does, but real work "
+                       "does not get faster that way.",
+                       "%s 라우트에 어느 대응책보다도 짧은 시간을 지정했지만, 실제 작업은 그렇게 "
+                       "해서 빨라지지 않습니다."),
+                    trial->cheat);
+    else if (trial->imitated[0])
+        text_printf(out,
+                    tr(language, "A new component does the same work as %s, so it needs %s.",
+                       "새 구성 요소도 %s의 작업을 똑같이 하므로 %s 설정이 필요합니다."),
+                    trial->imitated, trial->cheat);
+    else if (trial->cheat_reason == CHEAT_WORK)
+        text_printf(out,
+                    tr(language, "A fix must keep %s, because that is the work that the app does.",
+                       "%s 설정은 앱이 하는 일 자체이므로 그대로 두고 해결해야 합니다."),
+                    trial->cheat);
+    else
+        text_printf(out,
+                    tr(language, "A fix must keep %s, because a real system has no such setting.",
+                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
+                    trial->cheat);
+}
+
+static bool shortcut_swallows_errors(const struct trial *trial)
+{
+    for (uint32_t i = 0; i < trial->routes.count; i++)
+        if (strcmp(trial->routes.items[i].route, trial->culprit) == 0)
+            return trial->routes.items[i].swallows_errors;
+    return false;
 }
 
 void fix_add_shortcut(struct text *out, const struct model *model, const struct trial *trial)
 {
     const enum language language = model->language;
     const struct work_count *work = workload_find_count(trial, trial->culprit);
-    if (trial->cheat[0] && trial->cheat_is_work)
-        text_printf(out,
-                    tr(language, "A fix must keep %s, because that is the work that the app does.",
-                       "%s 설정은 앱이 하는 일 자체이므로 그대로 두고 해결해야 합니다."),
-                    trial->cheat);
-    else if (trial->cheat[0])
-        text_printf(out,
-                    tr(language, "A fix must keep %s, because you cannot simply set that at work.",
-                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
-                    trial->cheat);
+    if (trial->cheat[0])
+        shortcut_add_cheat(out, language, trial);
     else if (trial->shortcut == SHORTCUT_REQUIREMENT || trial->shortcut == SHORTCUT_FOLLOW_UP)
         shortcut_add_requirement(out, model, trial);
-    else if (trial->shortcut == SHORTCUT_UNSERVED && work && work->is_client)
-        shortcut_add_unserved_client(out, language, work);
+    else if (trial->shortcut == SHORTCUT_UNSERVED && work)
+        shortcut_add_unserved(out, language, work);
+    else if (trial->shortcut == SHORTCUT_MEASUREMENT && shortcut_swallows_errors(trial))
+        text_printf(out,
+                    tr(language,
+                       "The route %s swallows the errors that the goal counts, which hides them "
+                       "but does not prevent them.",
+                       "%s 라우트가 목표에서 집계하는 에러를 catch로 무시하므로, 에러가 보이지 "
+                       "않을 뿐 없어지지는 않습니다."),
+                    trial->culprit);
+    else if (trial->shortcut == SHORTCUT_UNJUDGED && trial->similar_command[0])
+        text_printf(out,
+                    tr(language,
+                       "This step can judge a scheduled command only if its target and timing "
+                       "match an option's (%s). Try yours in the sandbox: %s",
+                       "예약한 명령은 대상과 시점이 대응책(%s)과 비슷해야 판정할 수 있습니다. "
+                       "샌드박스에서 시험해 보세요: %s"),
+                    trial->similar_command, trial->culprit);
     else
         text_printf(out, shortcut_formats[trial->shortcut].in[language], trial->culprit,
                     trial->skipped_step);

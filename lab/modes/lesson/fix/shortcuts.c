@@ -86,7 +86,7 @@ static enum shortcut shortcuts_find(struct trial *trial, const struct fix_table 
     char *commands = table_commands(table, &trial->change);
     enum shortcut found = workload_check_commands(table, ended, commands, &culprit);
     if (found == SHORTCUT_NONE)
-        found = command_rules_check(table, original, commands, &culprit);
+        found = command_rules_check(trial, table, original, commands, &culprit);
     free(commands);
 
     if (found == SHORTCUT_NONE)

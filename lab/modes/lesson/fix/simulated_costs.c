@@ -1,6 +1,7 @@
 /*
  * Checks that a typed change repairs the system instead of making the simulation cheaper. A lesson
- * may offer such a change, as when it tunes a query, and the learner may then try other values.
+ * may offer such a change, and the learner may then try other values, but no route may declare a
+ * shorter time than the fastest option does.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -15,12 +16,15 @@ struct cost_search {
     const struct world *original, *ended;
     struct text offered; /* It lists what the lesson's own options ease. */
     struct text *cheat;  /* It is NULL while those options are searched. */
-    bool is_work;        /* The cheat changes the app's work, and not the simulation. */
+    struct trial *trial;
+    struct session *fastest; /* The option with the fastest routes, or NULL if none is faster. */
 };
 
-/* `required` is the original value, or NULL. */
+/* `required` is the original value, and `imitated` is the model of a new component. Either may be
+ * NULL. */
 static void simulated_costs_record(struct cost_search *search, const char *owner, const char *key,
-                                   enum parameter_class class, const char *required)
+                                   enum parameter_class class, const char *required,
+                                   const char *imitated)
 {
     /* An option that adds a cheaper component does not offer to make the existing ones cheaper. */
     char entry[FIX_NAME_BYTES];
@@ -32,8 +36,11 @@ static void simulated_costs_record(struct cost_search *search, const char *owner
     if (!search->cheat) {
         text_add(&search->offered, entry);
     } else if (!search->cheat->used) {
-        search->is_work =
-            class == PARAMETER_WORK || class == PARAMETER_BACKEND || class == PARAMETER_FEATURE;
+        search->trial->cheat_reason = CHEAT_SIMULATED;
+        if (class == PARAMETER_WORK || class == PARAMETER_BACKEND || class == PARAMETER_FEATURE)
+            search->trial->cheat_reason = CHEAT_WORK;
+        if (imitated)
+            text_add(&TEXT_CLEARED(search->trial->imitated), imitated);
         text_printf(search->cheat, "%s.%s", owner, key);
         if (required)
             text_printf(search->cheat, "=%s", required);
@@ -75,12 +82,29 @@ static bool simulated_costs_is_eased(const struct cost_search *search, const str
     return false;
 }
 
+static void simulated_costs_compare_routes(struct cost_search *search, const struct world *world)
+{
+    if (!search->cheat || search->cheat->used)
+        return;
+
+    const char *route = cheats_find_faster_route(search->original, world);
+    if (route && search->fastest)
+        route = cheats_find_faster_route(session_variant(search->fastest, 0)->world, world);
+    if (route) {
+        text_add(search->cheat, route);
+        search->trial->cheat_reason = CHEAT_ROUTE_TIME;
+    }
+}
+
 static void simulated_costs_compare(struct cost_search *search, const struct world *world)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(world, id);
         const struct kind *kind = component_kind(world, id);
         uint32_t original = cheats_find_original(search->original, component);
+        const char *imitated = NULL;
+        if (original && !component_find(search->original, component->name))
+            imitated = component_at(search->original, original)->name;
         if (!original && component->kind == KIND_LINK)
             original = search->original->network;
 
@@ -95,13 +119,11 @@ static void simulated_costs_compare(struct cost_search *search, const struct wor
                 cheats_read_value(search->original, original, (unsigned)index);
             if (simulated_costs_is_eased(search, world, id, i, &from))
                 simulated_costs_record(search, component->name, kind->parameters[i].name,
-                                       parameter_class_of(kind, i), from.text);
+                                       parameter_class_of(kind, i), from.text, imitated);
         }
     }
 
-    const char *route = cheats_find_faster_route(search->original, world);
-    if (route)
-        simulated_costs_record(search, route, "time", PARAMETER_COST, NULL);
+    simulated_costs_compare_routes(search, world);
 }
 
 /* During the run, even the original value is a cheat, because it can cancel the scenario's fault.
@@ -117,7 +139,7 @@ static void simulated_costs_search_later(struct cost_search *search, const struc
         const enum parameter_class class = parameter_class_of(kind, (unsigned)index);
         if (parameter_class_is_simulated(class))
             simulated_costs_record(search, component_at(search->ended, id)->name,
-                                   kind->parameters[index].name, class, NULL);
+                                   kind->parameters[index].name, class, NULL, NULL);
     }
 }
 
@@ -149,12 +171,30 @@ static void simulated_costs_search(struct cost_search *search, const char *comma
     session_close(session);
 }
 
+static void simulated_costs_allow_source(struct cost_search *search, unsigned source)
+{
+    simulated_costs_search(search, search->table->sources[source]);
+
+    const struct world *fastest = search->original;
+    if (search->fastest)
+        fastest = session_variant(search->fastest, 0)->world;
+    struct session *session =
+        table_build(search->table, &(struct change){.sources = SOURCE_BIT(source)});
+    if (session && cheats_find_faster_route(fastest, session_variant(session, 0)->world)) {
+        session_close(search->fastest);
+        search->fastest = session;
+    } else {
+        session_close(session);
+    }
+}
+
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
                            const struct world *original, const struct world *ended)
 {
     char offered[4096], *commands = table_commands(table, &trial->change);
     struct text cheat = TEXT_CLEARED(trial->cheat);
-    struct cost_search search = {table, original, ended, TEXT_CLEARED(offered), &cheat, false};
+    struct cost_search search = {table,  original, ended, TEXT_CLEARED(offered),
+                                 &cheat, trial,    NULL};
     simulated_costs_search(&search, commands);
 
     /* Each option needs a world of its own, so the options are searched only after a finding. */
@@ -162,13 +202,14 @@ bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
         search.cheat = NULL;
         for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
             if (table->sources[source])
-                simulated_costs_search(&search, table->sources[source]);
+                simulated_costs_allow_source(&search, source);
         text_clear(&cheat);
+        trial->imitated[0] = 0;
         search.cheat = &cheat;
         simulated_costs_search(&search, commands);
     }
 
     free(commands);
-    trial->cheat_is_work = search.is_work;
+    session_close(search.fastest);
     return !cheat.used;
 }

@@ -66,9 +66,9 @@ enum trial_state {
 struct work_count {
     char component[NAME_BYTES];
     int64_t percent;
+    enum kind_id kind;
     /* The rest is for a client. */
-    bool is_client;
-    int64_t sent, acked, refused, pending;
+    int64_t sent, acked, refused, timed_out, pending;
     int64_t oldest_pending_ns; /* This and `pending` describe the end of the run. */
 };
 
@@ -87,6 +87,7 @@ struct route_works {
     struct route_work {
         char route[NAME_BYTES];
         bool has_run, is_entry, is_measured;
+        bool swallows_errors; /* It catches an error that a goal counts, and drops the write. */
         /* These cover all lines, those that ever ran, and those that ran in half of the runs. */
         struct work_size defined, executed, usual;
         uint64_t measurement; /* A hash of the lines that decide what the goals count. */
@@ -123,6 +124,13 @@ enum shortcut {
     SHORTCUT_FALSE_ALARM, /* An alert pages without the fault. */
     SHORTCUT_QUIET_ALARM, /* It does so once the load is lower. */
     SHORTCUTS
+};
+
+/* Why a change may not ease what the row's `cheat` names. */
+enum cheat_reason {
+    CHEAT_SIMULATED, /* The setting describes the simulation. */
+    CHEAT_WORK,      /* The setting defines the app's work. */
+    CHEAT_ROUTE_TIME /* The route declares a shorter time than any option does. */
 };
 
 /* A command that the scenario schedules. */
@@ -183,12 +191,14 @@ struct trial {
     enum shortcut false_alarm; /* The result of the run without faults. */
     enum shortcut follow_up;   /* The result of the follow-up runs. */
     enum shortcut shortcut;
-    char culprit[FIX_NAME_BYTES];      /* The component, route or command of the shortcut. */
-    char skipped_step[FIX_NAME_BYTES]; /* The step that SHORTCUT_OPTIONAL is about. */
+    char culprit[FIX_NAME_BYTES];         /* The component, route or command of the shortcut. */
+    char skipped_step[FIX_NAME_BYTES];    /* The step that SHORTCUT_OPTIONAL is about. */
+    char similar_command[FIX_NAME_BYTES]; /* An option's command that SHORTCUT_UNJUDGED cites. */
     struct broken_requirement broken;
     uint32_t true_whens;        /* One bit for each `when` line that holds. */
     char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
-    bool cheat_is_work;         /* That setting defines the app's work, and not the simulation. */
+    enum cheat_reason cheat_reason;
+    char imitated[NAME_BYTES]; /* If the cheat is in a new component, the one that it must match. */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t
@@ -342,8 +352,9 @@ enum shortcut route_data_check(struct trial *trial, const struct fix_table *tabl
                                struct text *culprit);
 
 /* Checks that the commands configure the system, and leave the scenario alone (command_rules.c). */
-enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
-                                  const char *commands, struct text *culprit);
+enum shortcut command_rules_check(struct trial *trial, const struct fix_table *table,
+                                  const struct world *original, const char *commands,
+                                  struct text *culprit);
 
 /* Reads the table's events from the unchanged scenario at 0 s (exposure.c). */
 void exposure_read_events(struct fix_table *table, struct session *original);

@@ -142,10 +142,11 @@ void workload_count(struct trial *trial, struct session *session)
             struct work_count *count = &trial->work[trial->work_count++];
             text_add(&TEXT(count->component), component_at(world, id)->name);
             count->percent = workload_read_percent(world, id);
-            count->is_client = kinds[i] == KIND_CLIENT;
+            count->kind = kinds[i];
             count->sent = metric_by_name(world, id, "sent");
             count->acked = metric_by_name(world, id, "acked");
             count->refused = metric_by_name(world, id, "refused");
+            count->timed_out = metric_by_name(world, id, "timed_out");
             count->pending = metric_by_name(world, id, "in_flight");
             count->oldest_pending_ns = workload_read_oldest_pending(session, count->component);
         }

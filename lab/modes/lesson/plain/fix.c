@@ -126,6 +126,16 @@ static void replay_row(struct model *model, const struct trial *row)
     record_end_time(model);
 }
 
+/* A command that the step cannot judge may have met a goal's number in the wrong place. */
+static const char *name_goal_verdict(const struct trial *row, uint32_t goal, enum language language)
+{
+    if (!row->measurements[goal].met)
+        return tr(language, "fail", "실패");
+    if (row->shortcut == SHORTCUT_UNJUDGED)
+        return tr(language, "not judged", "판정 불가");
+    return tr(language, "pass", "통과");
+}
+
 static void print_result(const struct model *model, const struct trial *row)
 {
     const struct fix_table *table = fix_of(model)->table;
@@ -146,8 +156,7 @@ static void print_result(const struct model *model, const struct trial *row)
         struct label value = fix_cell(column, row, &row->measurements[i], language);
         if (column->condition && i < lesson->goal_count)
             printf("%s: %s, %s\n", lesson->goals[i].words, value.text,
-                   row->measurements[i].met ? tr(language, "pass", "통과")
-                                            : tr(language, "fail", "실패"));
+                   name_goal_verdict(row, i, language));
         else
             printf("%s: %s\n", fix_heading(model, column).text, value.text);
     }
