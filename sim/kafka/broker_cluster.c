@@ -4,6 +4,8 @@
  */
 #include "sim/kafka/broker.h"
 
+#include "sim/engine/minmax.h"
+
 const char *kafka_broker_cluster(const struct world *world, uint32_t id)
 {
     const char *join = parameter_text(world, id, KAFKA_BROKER_JOIN);
@@ -163,16 +165,15 @@ uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, ui
     return best;
 }
 
-/* Returns the group's committed offset plus one, or 0 if there is none. While the offsets have no
- * leader, the other brokers still know what was committed. */
+/* Returns the group's committed offset plus one, or 0 if there is none. After a failover, the new
+ * coordinator may not have loaded the offsets yet, so every broker is asked. */
 static uint64_t kafka_broker_find_committed(const struct world *world, uint32_t id, uint32_t group,
                                             uint32_t partition)
 {
-    const uint32_t coordinator = kafka_broker_best_replica_of(world, id, 0);
     uint64_t committed = 0;
     for (uint32_t i = 0; group != 0 && (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *broker = kafka_broker_of(world, i);
-        if ((coordinator != 0 && i != coordinator) || group > broker->groups.count)
+        if (group > broker->groups.count)
             continue;
 
         const struct kafka_broker_group *state =

@@ -59,12 +59,12 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
     result->downtime_ns = last->downtime_ns - first->downtime_ns;
     /* A gap becomes downtime only once it is long, and then counts from its start. */
     result->was_down =
-        first->is_down || first->is_underserving ||
+        first->is_down || first->is_underserving || first->requests.dead_broker ||
         (first->offered && !first->values[STATUS_THROUGHPUT]) ||
         result->downtime_ns > (int64_t)(last->now_ns - first->now_ns + SECOND_NS / 2);
-    result->has_more_load = result->trace != TRACE_SPIKE && result->trace != TRACE_RUSH &&
-                            first->offered > 0 &&
-                            2 * last->offered > 3 * first->offered + LOAD_NOISE_RATE;
+    result->has_other_change |= result->trace != TRACE_SPIKE && result->trace != TRACE_RUSH &&
+                                first->offered > 0 &&
+                                2 * last->offered > 3 * first->offered + LOAD_NOISE_RATE;
     result->unsent = last->requests.unsent - first->requests.unsent;
     for (uint32_t i = find_sample_index_before(samples, result->start_ns) + 1; i <= end; i++) {
         const struct system_status *sample = get_status_sample(samples, i);
@@ -124,8 +124,13 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
     const struct run_samples samples = {
         snapshot, status_history_until(&snapshot->tracks.status, snapshot->now_ns) + 1};
     const struct news *latest = NULL;
+    uint64_t setting_ns = TIME_NEVER;
     int count = 0;
     for (const struct news *fault = events; fault < events + event_count; fault++) {
+        if (latest && fault->what == TRACE_SET && fault->time_ns <= snapshot->now_ns)
+            results[0].has_other_change = true;
+        if (fault->what == TRACE_SET)
+            setting_ns = fault->time_ns;
         if (!is_fault_event(fault) || fault->time_ns > snapshot->now_ns ||
             (fault->variant >= 0 && (uint32_t)fault->variant != variant))
             continue;
@@ -146,7 +151,8 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
                 results[1] = results[0];
             }
             results[0] = (struct fault_result){.start_ns = fault->time_ns,
-                                               .trace = (enum trace_id)fault->what};
+                                               .trace = (enum trace_id)fault->what,
+                                               .has_other_change = setting_ns == fault->time_ns};
             count = latest ? 2 : 1;
         }
         if (fault->typed || !is_fix_time(fixes, fault->time_ns))

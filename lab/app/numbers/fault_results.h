@@ -23,9 +23,9 @@ struct fault_result {
     int64_t max_offline, offline_ns; /* The WebSocket users who were stranded or disconnected. */
     int64_t failing_ns;              /* The time in which any request failed. */
     int64_t unconfirmed_ns; /* The time in which messages were published to a dead broker. */
-    bool has_stalled;   /* A chat's stall is no downtime while it is shorter than the timeout. */
-    bool was_down;      /* An overload, for example, had already hurt the service. */
-    bool has_more_load; /* The traffic has grown since, and may be to blame for the totals. */
+    bool has_stalled;      /* A chat's stall is no downtime while it is shorter than the timeout. */
+    bool was_down;         /* An overload, for example, had already hurt the service. */
+    bool has_other_change; /* More traffic, or a host's or link's new setting, may be to blame. */
 };
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and

@@ -152,6 +152,12 @@ const char *caption_describe_client(struct frame_context *frame, const struct lo
         snapshot->status.values[STATUS_THROUGHPUT] >= snapshot->status.offered)
         format = TR("Some {1} just failed.", "방금 일부 {0}이 실패했습니다.");
 
+    if (!client->stays && client->facts.service == SERVICE_DELAYED &&
+        2 * snapshot->status.values[STATUS_THROUGHPUT] < snapshot->status.offered &&
+        client == look_user(snapshot))
+        format =
+            TR("Most {1} are waiting for a response.", "대부분의 {0}이 응답을 기다리고 있습니다.");
+
     char sentence[LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(sentence), format, caption_name_unit(unit, 1, language),
                   caption_name_unit(unit, 2, language));

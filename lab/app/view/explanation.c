@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/view/aftermath.h"
+#include "lab/app/view/load_history.h"
 
 #define EXPLANATION_TEXT(en, ko, ...)                                                              \
     frame_context_print(frame, tr(frame->model->language, en, ko), __VA_ARGS__)
@@ -64,9 +64,11 @@ static const char *explanation_describe_missed_failover(struct frame_context *fr
 static const char *explanation_name_owner(struct frame_context *frame, unsigned side,
                                           struct root_cause cause)
 {
-    if (root_cause_affects_each_server(frame->looks[side], cause))
-        return tr(frame->model->language, "each server", "각 서버");
-    return problems_name_component(frame, side, cause.component);
+    if (!root_cause_affects_all_peers(frame->looks[side], cause))
+        return problems_name_component(frame, side, cause.component);
+    if (cause.component->kind == KIND_WORKER)
+        return tr(frame->model->language, "each consumer", "각 컨슈머");
+    return tr(frame->model->language, "each server", "각 서버");
 }
 
 /* Returns the first cause that is a process's own state, such as being down. It may be empty. */
@@ -134,60 +136,74 @@ static void explanation_list_others(struct explanation *explanation, struct fram
     }
 }
 
-/* A saturated resource already shows an overload. Behind a fault, or while failed health checks
- * keep the servers idle, nothing does. */
-static bool explanation_needs_traffic(const struct root_causes *roots,
-                                      struct described_cause recorded)
+/* A resource is saturated for a reason: more traffic, or what an earlier fault has left behind. */
+static const char *explanation_describe_load(struct frame_context *frame, unsigned side,
+                                             const struct part *client)
 {
-    for (int i = 0; i < roots->count; i++)
-        if (root_cause_is_saturation(roots->list[i]))
-            return false;
-    return roots->count != 0 || recorded.reason == REASON_NO_BACKEND;
+    const char *aftermath = NULL;
+    if (!frame->exploring && client)
+        aftermath = load_history_describe_aftermath(frame, side);
+    else if (!frame->exploring)
+        aftermath = load_history_describe_backlog(frame, side);
+
+    if (aftermath)
+        return aftermath;
+    return load_history_describe_traffic(frame, side);
 }
 
-/* An experiment's own controls show its traffic. */
-static const char *explanation_describe_traffic(struct frame_context *frame, unsigned side)
+/* With two causes, it is not known which of them has led to the recorded one. */
+static bool explanation_has_single_cause(const struct root_causes *roots)
 {
-    if (frame->exploring || !root_cause_has_traffic_doubled(frame->looks[side]))
-        return NULL;
-    return tr(frame->model->language, "Traffic has risen sharply.", "트래픽이 크게 늘었습니다.");
+    const struct root_cause *root = roots->list;
+    return roots->count <= 1 && root->impairment != IMPAIRMENT_INJECTED_ERRORS &&
+           root->reason != REASON_POOL && root->reason != REASON_THREADS;
+}
+
+/* Returns the culprit, as explanation_add_roots does. */
+static struct described_cause explanation_add_causes(struct explanation *explanation,
+                                                     struct frame_context *frame, unsigned side,
+                                                     const struct part *client)
+{
+    struct described_cause recorded = {0};
+    struct root_causes roots;
+    if (client) {
+        recorded =
+            fact_text_choose_cause(frame, side, client->facts.failure, client->facts.blocker);
+        const struct failure_cause cause = {recorded.reason,
+                                            recorded.component ? recorded.component->id : 0};
+        roots = root_causes_of_client(frame->looks[side], client, cause);
+    } else {
+        roots = root_causes_of_backlog(frame->looks[side]);
+    }
+    if (!client && !roots.count)
+        return recorded;
+
+    const bool is_fault = roots.count && !root_cause_is_saturation(roots.list[0]);
+    if (!is_fault)
+        explanation_add(explanation, explanation_describe_load(frame, side, client));
+
+    const struct described_cause culprit = explanation_add_roots(explanation, frame, side, &roots);
+    if (client && culprit.component)
+        explanation_add(explanation, explanation_describe_missed_failover(frame, side, client,
+                                                                          culprit.component));
+
+    /* The traffic may keep the symptom alive once the fault is repaired. */
+    const char *traffic = is_fault ? load_history_describe_traffic(frame, side) : NULL;
+    explanation_add(explanation, traffic);
+    if (!traffic && explanation_has_single_cause(&roots))
+        explanation_add_consequence(explanation, frame, side, recorded);
+    return culprit;
 }
 
 struct explanation explanation_make(struct frame_context *frame, unsigned side,
                                     const struct part *client)
 {
-    const struct look *snapshot = frame->looks[side];
-    const bool is_hidden =
-        snapshot->status.hidden[STATUS_FAILURES] || snapshot->status.hidden[STATUS_CAPACITY];
-    struct described_cause recorded = {0};
-    struct root_causes roots = {0};
-    if (client && !is_hidden) {
-        recorded =
-            fact_text_choose_cause(frame, side, client->facts.failure, client->facts.blocker);
-        const struct failure_cause cause = {recorded.reason,
-                                            recorded.component ? recorded.component->id : 0};
-        roots = root_causes_of_client(snapshot, client, cause);
-    } else if (!is_hidden) {
-        roots = root_causes_of_backlog(snapshot);
-    }
-
+    const bool *hidden = frame->looks[side]->status.hidden;
     struct explanation explanation = {0};
-    if (!is_hidden && !frame->exploring &&
-        (!roots.count || root_cause_is_saturation(roots.list[0])))
-        explanation_add(&explanation, client ? aftermath_describe_requests(frame, side)
-                                             : aftermath_describe_backlog(frame, side));
+    struct described_cause culprit = {0};
+    if (!hidden[STATUS_FAILURES] && !hidden[STATUS_CAPACITY])
+        culprit = explanation_add_causes(&explanation, frame, side, client);
 
-    const struct described_cause culprit = explanation_add_roots(&explanation, frame, side, &roots);
-    if (client && culprit.component)
-        explanation_add(&explanation, explanation_describe_missed_failover(frame, side, client,
-                                                                           culprit.component));
-    if (client && !is_hidden && explanation_needs_traffic(&roots, recorded))
-        explanation_add(&explanation, explanation_describe_traffic(frame, side));
-
-    /* With two causes, it is not known which of them has led to the recorded one. */
-    if (explanation.count <= 1 && roots.list[0].impairment != IMPAIRMENT_INJECTED_ERRORS &&
-        roots.list[0].reason != REASON_POOL && roots.list[0].reason != REASON_THREADS)
-        explanation_add_consequence(&explanation, frame, side, recorded);
     explanation_list_others(&explanation, frame, side, culprit);
     return explanation;
 }

@@ -27,6 +27,9 @@ static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
                                         "%s에서 이미 타임아웃된 요청을 뒤늦게 처리하고 있습니다."}},
     [IMPAIRMENT_CONNECTION_LIMIT] = {{"%s has reached its connection limit.",
                                       "%s의 커넥션 수가 한도에 도달했습니다."}},
+    [IMPAIRMENT_STALLED_LOG] = {{"%s's commits wait for its next retry of the disk.",
+                                 "%s의 커밋이 다음 디스크 쓰기 재시도를 기다립니다."}},
+    [IMPAIRMENT_SLOW_DISK] = {{"%s's disk is slow.", "%s의 디스크가 느립니다."}},
     [IMPAIRMENT_SLOW_LINK] = {{"The network to %s is slow.", "%s 쪽 네트워크가 느립니다."}},
     [IMPAIRMENT_DEAD_CONNECTIONS] = {{"%s waits on dead database connections.",
                                       "%s에서 이미 끊긴 DB 커넥션의 응답을 기다립니다."}},
@@ -69,24 +72,24 @@ static void problems_add_backlog(struct problems *problems, struct frame_context
     const struct look *snapshot = frame->looks[side];
     const enum language language = frame->model->language;
     int64_t stuck = 0;
-    bool has_backlog = false;
+    bool has_backlog = false, has_long_queue = false;
     for (const struct part *process = snapshot->parts;
          process < snapshot->parts + snapshot->part_count; process++) {
         stuck += process->impairments.stuck_messages;
         has_backlog |= root_cause_has_backlog(snapshot, process);
-        if (process->kind == KIND_RABBITMQ) /* It may have no consumer at all. */
-            has_backlog |= look_number(snapshot, process, "ready") >
-                           ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered;
+        has_long_queue |=
+            process->kind == KIND_RABBITMQ && look_number(snapshot, process, "ready") >
+                                                  ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered;
     }
 
+    if (has_long_queue || (has_backlog && stuck <= 1))
+        problems_add(problems, tr(language, "Messages are waiting to be processed.",
+                                  "처리되지 않은 메시지가 밀려 있습니다."));
     if (stuck > 1)
         problems_add(problems, frame_context_print(frame,
                                                    tr(language, "%s unacked messages are stuck.",
                                                       "메시지 %s건이 ack 없이 묶여 있습니다."),
                                                    frame_context_count(frame, stuck)));
-    else if (has_backlog)
-        problems_add(problems, tr(language, "Messages are waiting to be processed.",
-                                  "처리되지 않은 메시지가 밀려 있습니다."));
 }
 
 /* A fault of a host is stated once, for the process that matters most: one that it harms, or else

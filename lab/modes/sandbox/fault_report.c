@@ -132,7 +132,7 @@ struct fault_report format_fault_report(struct frame_context *frame, int columns
     const char *harm = count > 1 ? format_harm_clause(frame, results) : NULL;
     const char *downtime = format_downtime_clause(frame, results, count > 1 ? &results[1] : NULL);
     if ((!harm && !downtime) ||
-        results[0].has_more_load) /* The row stays, so that the diagram does not jump. */
+        results[0].has_other_change) /* The row stays, so that the diagram does not jump. */
         return (struct fault_report){.lines = {""}, .exists = true};
 
     const char *period = name_fault_period(frame, results);

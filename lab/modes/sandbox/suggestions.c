@@ -223,8 +223,8 @@ static bool needs_more_threads(const struct look *snapshot, const struct part *s
     const struct part *host = look_part_id(snapshot, server->machine);
     return server->max_threads &&
            look_number(snapshot, server, "threads_busy") >= server->max_threads &&
-           !look_number(snapshot, server, "pool_pending") && host &&
-           host->percent[RESOURCE_CPU] < 90;
+           !look_number(snapshot, server, "pool_pending") && !server->impairments.awaited_peer &&
+           !server->impairments.harmful && host && host->percent[RESOURCE_CPU] < 90;
 }
 
 static struct suggestion suggest_for_cause(const struct scene *scene, const struct part *server)

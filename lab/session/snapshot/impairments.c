@@ -18,6 +18,7 @@
 #define NEARLY_SATURATED_PERCENT 75
 #define SLOW_LINK_NS             (5 * MS_NS) /* A call within one region takes well under this, one way. */
 #define FULL_PERCENT             99
+#define SLOW_DISK_PERCENT        50
 #define CONTENDED_PERCENT        60
 #define GC_BOUND_PERCENT         40
 #define MAX_STOLEN_PERCENT                                                                         \
@@ -82,6 +83,8 @@ static void impairments_take_disk(const struct look *snapshot, const struct worl
     const bool is_full =
         machine->disk_used + MIN_FREE_DISK_BYTES > look_setting(snapshot, host, "disk-size");
     const bool is_shared = machine->disk.others.bulk_rate || machine->disk.others.sync_every_ns;
+    const bool is_slow =
+        look_setting(snapshot, host, "disk-speed") <= SLOW_DISK_PERCENT * (uint64_t)PERCENT_ONE;
     const bool is_busy =
         look_number(snapshot, host, "disk_busy") >= SATURATED_PERCENT * (int64_t)PERCENT_ONE;
     const bool is_stuck = (part_keeps(process) && !process->up) || (waits_for_disk && !is_busy);
@@ -91,11 +94,19 @@ static void impairments_take_disk(const struct look *snapshot, const struct worl
                     is_stuck ||
                         process->impairments.present & IMPAIRMENT_BIT(IMPAIRMENT_DISK_ALARM));
     impairments_add(process, IMPAIRMENT_DISK_CONTENTION, is_shared, waits_for_disk);
-    impairments_add(process, IMPAIRMENT_DISK_IO, waits_for_disk && is_busy && !is_shared, true);
+    impairments_add(process, IMPAIRMENT_DISK_IO,
+                    waits_for_disk && is_busy && !is_shared && !is_slow, true);
+    impairments_add(process, IMPAIRMENT_STALLED_LOG,
+                    !is_full && !part_is_stopped(process) && sql_is_database(process->kind) &&
+                        sql_count_waits(world, process->id).is_stalled,
+                    true);
 
     const uint32_t faults = IMPAIRMENT_DISK_FAULTS | IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION);
-    if (process->kind == KIND_RABBITMQ || look_number(snapshot, process, "commits"))
-        process->impairments.suspected |= process->impairments.present & faults;
+    if (process->kind != KIND_RABBITMQ && !look_number(snapshot, process, "commits"))
+        return;
+    process->impairments.suspected |= process->impairments.present & faults;
+    if (is_slow)
+        process->impairments.suspected |= IMPAIRMENT_BIT(IMPAIRMENT_SLOW_DISK);
 }
 
 /* --- The kinds -------------------------------------------------------------------------------- */

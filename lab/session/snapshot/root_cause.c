@@ -5,9 +5,6 @@
 
 #include "sim/net/sql.h"
 
-#define BASELINE_NS        (5 * SECOND_NS)
-#define BASELINE_SAMPLES   4
-#define MIN_BASELINE_RATE  50 /* A lower rate varies too much by chance. */
 #define NEXT_LIMIT_PERCENT 88
 #define FULL_POOL_PERCENT  95
 #define SLOW_NS            (200 * (int64_t)MS_NS)
@@ -263,6 +260,11 @@ static void root_cause_prepend_lost_capacity(struct cause_search *search)
             if (reason != REASON_NONE)
                 root_causes_insert(&search->causes, 0,
                                    (struct root_cause){other, .reason = reason});
+            else if (other->impairments.present & IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION) &&
+                     !call->used)
+                root_causes_insert(
+                    &search->causes, 0,
+                    (struct root_cause){other, .impairment = IMPAIRMENT_CPU_CONTENTION});
         }
     }
 }
@@ -343,45 +345,35 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
 
     if (client)
         root_cause_visit(&search, client);
-    if (search.causes.count && root_cause_is_saturation(search.causes.list[0]))
+
+    search.causes = root_cause_conclude(&search);
+    if (search.causes.count && root_cause_is_saturation(search.causes.list[0]) &&
+        search.causes.list[0].reason != REASON_POOL)
         root_cause_prepend_lost_capacity(&search);
-    return root_cause_conclude(&search);
+    return search.causes;
 }
 
-bool root_cause_affects_each_server(const struct look *snapshot, struct root_cause cause)
+bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause cause)
 {
+    const unsigned kind = cause.component->kind;
     int count = 0;
-    if (cause.component->kind != KIND_SERVER ||
+    if ((kind != KIND_SERVER && kind != KIND_WORKER) ||
         (!root_cause_is_saturation(cause) && cause.impairment != IMPAIRMENT_CONNECTION_LIMIT))
         return false;
 
-    for (const struct part *server = snapshot->parts;
-         server < snapshot->parts + snapshot->part_count; server++) {
-        if (server->kind != KIND_SERVER || server->awaited)
+    for (const struct part *peer = snapshot->parts; peer < snapshot->parts + snapshot->part_count;
+         peer++) {
+        if (peer->kind != kind || peer->awaited)
             continue;
 
-        const uint32_t impairments = server->impairments.harmful | server->impairments.suspected;
+        const uint32_t impairments = peer->impairments.harmful | peer->impairments.suspected;
         if (cause.reason == REASON_NONE && !(impairments & IMPAIRMENT_BIT(cause.impairment)))
             return false;
-        if (cause.reason != REASON_NONE && root_cause_find_full_pool(server) != cause.reason)
+        if (cause.reason != REASON_NONE && root_cause_find_full_pool(peer) != cause.reason)
             return false;
         count++;
     }
     return count > 1;
-}
-
-bool root_cause_has_traffic_doubled(const struct look *snapshot)
-{
-    const struct status_history *history = &snapshot->tracks.status;
-    const uint32_t count = status_history_until(history, BASELINE_NS);
-    int64_t sum = 0;
-    if (snapshot->now_ns <= BASELINE_NS || count < BASELINE_SAMPLES)
-        return false;
-
-    for (uint32_t i = count - BASELINE_SAMPLES; i < count; i++)
-        sum += history->samples[i].offered;
-    const int64_t baseline = sum / BASELINE_SAMPLES;
-    return baseline >= MIN_BASELINE_RATE && snapshot->status.offered >= 2 * baseline;
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */

@@ -35,11 +35,8 @@ bool root_cause_is_saturation(struct root_cause cause);
 struct root_causes root_causes_of_client(const struct look *snapshot, const struct part *client,
                                          struct failure_cause recorded);
 
-/* Returns whether the system has several servers, and the same resource is saturated in all. */
-bool root_cause_affects_each_server(const struct look *snapshot, struct root_cause cause);
-
-/* Compares the present traffic with that of the run's first seconds. */
-bool root_cause_has_traffic_doubled(const struct look *snapshot);
+/* Returns whether the system has several servers or consumers, which all share this cause. */
+bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause cause);
 
 /* Returns whether messages have waited for a consumer for more than a second. */
 bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer);

@@ -55,6 +55,7 @@ static const struct claim_type {
     {"disk", .parameter = "fsync", .is_of_host = true},
     {"STOMP handler threads", .parameter = "inbound_threads"},
     {"threads of the consumer", .parameter = "threads"},
+    {"threads of each consumer", .parameter = "threads"},
     {"All threads", .parameter = "maxThreads"},
     {"connection pool", .parameter = "maximumPoolSize"},
     {"queue for the connections", .parameter = "connections"},
@@ -70,6 +71,9 @@ static bool names_process(const char *sentence, const struct part *process)
 {
     const char *name = problems_name_component(&frame, 0, process);
     if (process->kind == KIND_SERVER && strstr(sentence, "ach server"))
+        return true;
+
+    if (process->kind == KIND_WORKER && strstr(sentence, "ach consumer"))
         return true;
 
     for (const char *at = sentence; *at; at++)

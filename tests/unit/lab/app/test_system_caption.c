@@ -81,10 +81,9 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "A long transaction holds a lock in MySQL. Queries to MySQL queue behind a waiting ALTER "
          "TABLE.",
          NULL},
-        {SCENARIO_SHOP,
-         "set web queue=unlimited;run 3;fill-disk mysql-1;run 12;free-disk mysql-1;run 2",
-         "The server is still working through requests that have timed out. The connection pool of "
-         "the server is exhausted.",
+        {SCENARIO_SHOP, "set web queue=unlimited;run 3;lock-table db for 12s;run 14",
+         "The server is still working through requests that have timed out. MySQL's CPU is "
+         "saturated.",
          NULL},
         {SCENARIO_SHOP,
          "run 3;pause web;run 1;resume web;run 6;set web maximumPoolSize=1 query_time=10ms;run 12",
@@ -102,6 +101,16 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "The server has reached its connection limit.", NULL},
         {TWO_SERVERS, "set users rate=600/s connections=1000;run 4",
          "Each server's CPU is saturated.", NULL},
+        {SCENARIO_SHOP, "run 4;set users rate=600/s;run 3",
+         "Traffic has risen sharply. MySQL's CPU is saturated. As a result, the server's pool is "
+         "exhausted.",
+         NULL},
+        {SCENARIO_SHOP, "set mysql-1 disk-speed=1%;run 3",
+         "MySQL's disk is slow. As a result, the server's pool is exhausted.", NULL},
+        {SCENARIO_SHOP, "fill-disk mysql-1;run 3;free-disk mysql-1;run 1",
+         "MySQL's commits wait for its next retry of the disk. As a result, the server's pool is "
+         "exhausted.",
+         NULL},
         {TWO_SERVERS, "kill b;run 12", "b is down. a's CPU is saturated.", NULL},
         {QUEUE, "set users rate=2000/s;run 8",
          "MySQL's CPU is saturated. As a result, the server's pool is exhausted.", NULL},
@@ -178,7 +187,11 @@ static void the_backlog_stays_known_without_a_kafka_majority(void **state)
              "kafka k3 on c join=k1\n"
              "add client users on d to=k1,k2,k3 op=produce rate=100/s keys=1000\n"
              "add worker mail on d from=k1,k2,k3 work=1ms auto-offset-reset=earliest\n",
-             "run 13;kill k1;run 20;kill k2;run 2");
+             "run 13;kill k1;run 2");
+    assert_true(sum_metric(&lab->model.look, KIND_WORKER, "backlog") < 100);
+    run_until(lab, 35);
+    try_command(lab, "kill k2");
+    run_until(lab, 37);
     assert_true(sum_metric(&lab->model.look, KIND_WORKER, "done") > 3000);
     assert_true(sum_metric(&lab->model.look, KIND_WORKER, "backlog") < 100);
     close_lab(lab);
@@ -188,7 +201,8 @@ static void a_repaired_fault_is_not_charged_with_later_damage(void **state)
 {
     (void)state;
     static const char *const later[] = {"set users rate=600/s;run 5",
-                                        "burn mysql-1 100%;fail-answers web 100%;run 5"};
+                                        "burn mysql-1 100%;fail-answers web 100%;run 5",
+                                        "set mysql-1 disk-speed=1%;run 5"};
     for (size_t i = 0; i < sizeof later / sizeof *later; i++) {
         char commands[LINE_BYTES] = "";
         text_printf(&TEXT(commands), "pause web;run 2;resume web;run 6;%s", later[i]);

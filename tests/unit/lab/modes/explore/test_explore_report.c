@@ -130,7 +130,7 @@ static void the_longest_queue_is_named_before_an_unrelated_fault(void **state)
                    "add store spare on app-1\n"
                    "action a \"A\" set web external=300ms && kill spare\n",
               "a@2s @6s");
-    assert_caption("All threads of the server are busy. Some requests are waiting for a response. "
+    assert_caption("All threads of the server are busy. Most requests are waiting for a response. "
                    "Redis is down.");
 }
 

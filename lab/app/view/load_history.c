@@ -1,5 +1,5 @@
-/* Compares the present with the last time at which the system was healthy. See aftermath.h. */
-#include "lab/app/view/aftermath.h"
+/* Compares the present with the earlier samples of the run. See load_history.h. */
+#include "lab/app/view/load_history.h"
 
 #include "lab/app/view/problems.h"
 #include "lab/app/view/status_bar.h"
@@ -10,24 +10,28 @@
 #define ONSET_NS        (3 * SECOND_NS) /* The time that a fault may take to reach the users. */
 #define TREND_SAMPLES   6
 
+#define BASELINE_NS       (5 * SECOND_NS)
+#define BASELINE_SAMPLES  4
+#define MIN_BASELINE_RATE 50 /* A lower rate varies too much by chance. */
+
 struct healthy_period {
     uint32_t end; /* The index of the first sample after it, or 0 if there is no such period. */
     int64_t offered;
 };
 
-static bool aftermath_is_healthy(const struct system_status *sample)
+static bool load_history_is_healthy(const struct system_status *sample)
 {
     return sample->response == STATUS_RESPONDING && !sample->failing && !sample->is_underserving &&
            !sample->requests.offline &&
            (uint64_t)sample->values[STATUS_LATENCY] < STATUS_DEFAULT_GOAL_NS;
 }
 
-static struct healthy_period aftermath_find_healthy_period(const struct look *snapshot)
+static struct healthy_period load_history_find_healthy_period(const struct look *snapshot)
 {
     const struct status_history *history = &snapshot->tracks.status;
     int64_t sum = 0, count = 0;
     for (uint32_t i = status_history_until(history, snapshot->now_ns); i-- > 0;) {
-        if (!aftermath_is_healthy(&history->samples[i])) {
+        if (!load_history_is_healthy(&history->samples[i])) {
             sum = count = 0;
             continue;
         }
@@ -41,7 +45,7 @@ static struct healthy_period aftermath_find_healthy_period(const struct look *sn
     return (struct healthy_period){0};
 }
 
-static bool aftermath_has_active_fault(const struct look *snapshot)
+static bool load_history_has_active_fault(const struct look *snapshot)
 {
     const uint32_t faults =
         (IMPAIRMENT_BIT(IMPAIRMENT_GC) - 1) & ~IMPAIRMENT_BIT(IMPAIRMENT_ABANDONED_REQUESTS);
@@ -60,8 +64,8 @@ static bool aftermath_has_active_fault(const struct look *snapshot)
     return false;
 }
 
-static bool aftermath_began_with_fault(const struct frame_context *frame, unsigned side,
-                                       uint64_t onset_ns)
+static bool load_history_began_with_fault(const struct frame_context *frame, unsigned side,
+                                          uint64_t onset_ns)
 {
     for (const struct news *event = frame->events; event < frame->events + frame->event_count;
          event++)
@@ -73,13 +77,13 @@ static bool aftermath_began_with_fault(const struct frame_context *frame, unsign
 }
 
 /* Random arrivals vary the load by up to a quarter. */
-static bool aftermath_exceeds_load(int64_t offered, struct healthy_period healthy)
+static bool load_history_exceeds_load(int64_t offered, struct healthy_period healthy)
 {
     return 4 * offered > 5 * healthy.offered + 40;
 }
 
 /* Returns NULL if no server spends most of its work on clients that have given up. */
-static const char *aftermath_describe_wasted_work(struct frame_context *frame, unsigned side)
+static const char *load_history_describe_wasted_work(struct frame_context *frame, unsigned side)
 {
     const struct look *snapshot = frame->looks[side];
     for (const struct part *server = snapshot->parts;
@@ -90,22 +94,22 @@ static const char *aftermath_describe_wasted_work(struct frame_context *frame, u
     return NULL;
 }
 
-const char *aftermath_describe_requests(struct frame_context *frame, unsigned side)
+const char *load_history_describe_aftermath(struct frame_context *frame, unsigned side)
 {
     const struct look *snapshot = frame->looks[side];
     const struct status_history *history = &snapshot->tracks.status;
-    const struct healthy_period healthy = aftermath_find_healthy_period(snapshot);
+    const struct healthy_period healthy = load_history_find_healthy_period(snapshot);
     if (!healthy.end || healthy.end >= status_history_until(history, snapshot->now_ns) ||
-        aftermath_exceeds_load(snapshot->status.offered, healthy) ||
-        aftermath_has_active_fault(snapshot))
+        load_history_exceeds_load(snapshot->status.offered, healthy) ||
+        load_history_has_active_fault(snapshot))
         return NULL;
 
     const struct system_status *onset = &history->samples[healthy.end];
-    const bool was_peak = onset->sent != 0 && aftermath_exceeds_load(onset->offered, healthy);
-    if (!was_peak && !aftermath_began_with_fault(frame, side, onset->now_ns))
+    const bool was_peak = onset->sent != 0 && load_history_exceeds_load(onset->offered, healthy);
+    if (!was_peak && !load_history_began_with_fault(frame, side, onset->now_ns))
         return NULL;
 
-    const char *wasted_work = aftermath_describe_wasted_work(frame, side);
+    const char *wasted_work = load_history_describe_wasted_work(frame, side);
     if (wasted_work)
         return wasted_work;
     if (was_peak)
@@ -115,7 +119,7 @@ const char *aftermath_describe_requests(struct frame_context *frame, unsigned si
               "장애의 여파에서 아직 회복하지 못했습니다.");
 }
 
-const char *aftermath_describe_backlog(struct frame_context *frame, unsigned side)
+const char *load_history_describe_backlog(struct frame_context *frame, unsigned side)
 {
     const struct look *snapshot = frame->looks[side];
     int64_t growth = 0;
@@ -137,4 +141,25 @@ const char *aftermath_describe_backlog(struct frame_context *frame, unsigned sid
         return NULL;
     return tr(frame->model->language, "The consumers are catching up.",
               "컨슈머가 밀린 메시지를 따라잡고 있습니다.");
+}
+
+static bool load_history_has_traffic_risen(const struct look *snapshot)
+{
+    const struct status_history *history = &snapshot->tracks.status;
+    const uint32_t count = status_history_until(history, BASELINE_NS);
+    int64_t sum = 0;
+    if (snapshot->now_ns <= BASELINE_NS || count < BASELINE_SAMPLES)
+        return false;
+
+    for (uint32_t i = count - BASELINE_SAMPLES; i < count; i++)
+        sum += history->samples[i].offered;
+    const int64_t baseline = sum / BASELINE_SAMPLES;
+    return baseline >= MIN_BASELINE_RATE && 3 * snapshot->status.offered >= 5 * baseline;
+}
+
+const char *load_history_describe_traffic(struct frame_context *frame, unsigned side)
+{
+    if (frame->exploring || !load_history_has_traffic_risen(frame->looks[side]))
+        return NULL;
+    return tr(frame->model->language, "Traffic has risen sharply.", "트래픽이 크게 늘었습니다.");
 }
