@@ -10,6 +10,8 @@
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/session/language/script.h"
+#include "sim/engine/minmax.h"
+#include "sim/route/route.h"
 
 struct cost_search {
     const struct fix_table *table;
@@ -82,14 +84,53 @@ static bool simulated_costs_is_eased(const struct cost_search *search, const str
     return false;
 }
 
+/* Returns the shortest `time=` of any route's statements of this type on the table, or TIME_NEVER.
+ */
+static uint64_t simulated_costs_read_query_ns(const struct world *world, enum step_type type,
+                                              const char *table)
+{
+    uint64_t shortest_ns = TIME_NEVER;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
+        const struct route_definition *definition =
+            route_definition_at(world, route_of(world, id)->definition);
+        for (uint32_t i = 0; i < definition->line_count; i++) {
+            const struct route_step *step = &definition->lines[i].step;
+            if (step->type == type && strcmp(name_text(world, step->name), table) == 0)
+                shortest_ns = min_u64(shortest_ns, step_option(step, OPTION_TIME, 0));
+        }
+    }
+    return shortest_ns;
+}
+
+/* A slow query stays slow in a new route, and also beside a slow copy that never runs. */
+static const char *simulated_costs_find_faster_route(const struct world *before,
+                                                     const struct world *after)
+{
+    for (uint32_t id = 0; (id = component_next(after, id, KIND_ROUTE)) != 0;) {
+        const struct route_definition *definition =
+            route_definition_at(after, route_of(after, id)->definition);
+        for (uint32_t i = 0; i < definition->line_count; i++) {
+            const struct route_step *step = &definition->lines[i].step;
+            if (!step_is_sql(step))
+                continue;
+            const uint64_t required_ns =
+                simulated_costs_read_query_ns(before, step->type, name_text(after, step->name));
+            if (required_ns != TIME_NEVER && step_option(step, OPTION_TIME, 0) < required_ns)
+                return component_at(after, id)->name;
+        }
+    }
+    return cheats_find_faster_route(before, after);
+}
+
 static void simulated_costs_compare_routes(struct cost_search *search, const struct world *world)
 {
     if (!search->cheat || search->cheat->used)
         return;
 
-    const char *route = cheats_find_faster_route(search->original, world);
+    const char *route = simulated_costs_find_faster_route(search->original, world);
     if (route && search->fastest)
-        route = cheats_find_faster_route(session_variant(search->fastest, 0)->world, world);
+        route =
+            simulated_costs_find_faster_route(session_variant(search->fastest, 0)->world, world);
     if (route) {
         text_add(search->cheat, route);
         search->trial->cheat_reason = CHEAT_ROUTE_TIME;
@@ -180,7 +221,7 @@ static void simulated_costs_allow_source(struct cost_search *search, unsigned so
         fastest = session_variant(search->fastest, 0)->world;
     struct session *session =
         table_build(search->table, &(struct change){.sources = SOURCE_BIT(source)});
-    if (session && cheats_find_faster_route(fastest, session_variant(session, 0)->world)) {
+    if (session && simulated_costs_find_faster_route(fastest, session_variant(session, 0)->world)) {
         session_close(search->fastest);
         search->fastest = session;
     } else {
