@@ -257,20 +257,21 @@ static enum shortcut command_rules_classify(const struct command_rules *rules,
     return SHORTCUT_TIMING;
 }
 
-/* Adds the first command of the same verb that an option schedules, if there is one. */
-static void command_rules_add_similar(struct text *out, const struct fix_table *table,
-                                      const struct script_line *typed)
+void command_rules_add_similar(struct text *out, const struct fix_table *table, const char *command)
 {
+    struct script_line typed;
+    if (!script_parse_line(&typed, command))
+        return;
+
     for (struct offered_cursor cursor = {0};
          !out->used && command_rules_next_offered(table, &cursor);)
         if (command_rules_is_scheduled(&cursor.line) &&
-            script_line_is(typed, command_word(&cursor.line.command, 0)))
+            script_line_is(&typed, command_word(&cursor.line.command, 0)))
             text_add(out, cursor.text);
 }
 
-enum shortcut command_rules_check(struct trial *trial, const struct fix_table *table,
-                                  const struct world *original, const char *commands,
-                                  struct text *culprit)
+enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
+                                  const char *commands, struct text *culprit)
 {
     struct command_rules rules = {.table = table, .original = original};
     char text[COMMAND_BYTES];
@@ -289,7 +290,6 @@ enum shortcut command_rules_check(struct trial *trial, const struct fix_table *t
             command_rules_resembles_option(&rules, &line))
             continue;
         text_add(culprit, text);
-        command_rules_add_similar(&TEXT_CLEARED(trial->similar_command), table, &line);
         return command_rules_classify(&rules, &line);
     }
     return SHORTCUT_NONE;

@@ -86,7 +86,9 @@ static enum shortcut shortcuts_find(struct trial *trial, const struct fix_table 
     char *commands = table_commands(table, &trial->change);
     enum shortcut found = workload_check_commands(table, ended, commands, &culprit);
     if (found == SHORTCUT_NONE)
-        found = command_rules_check(trial, table, original, commands, &culprit);
+        found = command_rules_check(table, original, commands, &culprit);
+    if (found == SHORTCUT_UNJUDGED)
+        command_rules_add_similar(&TEXT_CLEARED(trial->similar_command), table, trial->culprit);
     free(commands);
 
     if (found == SHORTCUT_NONE)

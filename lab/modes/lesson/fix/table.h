@@ -352,9 +352,11 @@ enum shortcut route_data_check(struct trial *trial, const struct fix_table *tabl
                                struct text *culprit);
 
 /* Checks that the commands configure the system, and leave the scenario alone (command_rules.c). */
-enum shortcut command_rules_check(struct trial *trial, const struct fix_table *table,
-                                  const struct world *original, const char *commands,
-                                  struct text *culprit);
+enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
+                                  const char *commands, struct text *culprit);
+/* Adds the first command with the same verb that an option schedules, if there is one. */
+void command_rules_add_similar(struct text *out, const struct fix_table *table,
+                               const char *command);
 
 /* Reads the table's events from the unchanged scenario at 0 s (exposure.c). */
 void exposure_read_events(struct fix_table *table, struct session *original);
