@@ -214,9 +214,11 @@ static bool is_confirmed(const struct scenario *scenario, const struct claim *cl
     if (has_improved(symptom, outcome, run_experiment(scenario, remedy)))
         return true;
 
+    /* The resources go first, because no symptom is left to improve without the overload. */
     struct remedy others = {0};
-    for (int i = 0; i < count; i++) {
-        if (i == tested || !claims[i].is_testable)
+    for (int turn = 0; turn < 2 * count; turn++) {
+        const int i = turn % count;
+        if (i == tested || !claims[i].is_testable || claims[i].is_resource != (turn < count))
             continue;
         merge_remedy(&others, &claims[i].remedy);
         if (improves_after(scenario, others, remedy, symptom))

@@ -94,7 +94,7 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "set mail threads=2;set mail-2 threads=2;set db statement_cost=1ms;stop mail;stop "
          "mail-2;run 15;start mail;start "
          "mail-2;run 5",
-         "The consumers are catching up. All threads of the consumer mail are busy. Messages are "
+         "The consumers are catching up. All threads of each consumer are busy. Messages are "
          "waiting to be processed.",
          NULL},
         {CHAT, "set chat maxConnections=200;set users connections=300 timeout=1s;run 4",
@@ -102,8 +102,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
         {TWO_SERVERS, "set users rate=600/s connections=1000;run 4",
          "Each server's CPU is saturated.", NULL},
         {SCENARIO_SHOP, "run 4;set users rate=600/s;run 3",
-         "Traffic has risen sharply. MySQL's CPU is saturated. As a result, the server's pool is "
-         "exhausted.",
+         "Traffic has risen sharply. MySQL's CPU is saturated. As a result, the server rejects "
+         "requests.",
          NULL},
         {SCENARIO_SHOP, "set mysql-1 disk-speed=1%;run 3",
          "MySQL's disk is slow. As a result, the server's pool is exhausted.", NULL},
