@@ -26,7 +26,7 @@ static struct capacity_limits *open_chart(int columns, int rows)
         .items = {{9990, CAPACITY_POOL, .raised_by = POOL},
                   {OWN_USERS, CAPACITY_CONNECTIONS, POOL, .raised_by = CAP},
                   {15000, CAPACITY_HEAP, POOL | CAP, .raised_by = HEAP, .is_estimated = true},
-                  {30000, CAPACITY_CAUSES, POOL | CAP | HEAP}},
+                  {30000, CAPACITY_CAUSES, .changes = POOL | CAP | HEAP}},
         .count = 4,
         .own_users = OWN_USERS,
         .is_done = true};
