@@ -269,7 +269,8 @@ static void impairments_take_process(const struct look *snapshot, const struct w
                     host->percent[RESOURCE_NETWORK] >= SATURATED_PERCENT, true);
     if (process->kind == KIND_SERVER || process->kind == KIND_WORKER)
         process->impairments.awaited_peer = calls_find_unreachable_peer(world, process->id);
-    if (process->kind == KIND_SERVER || process->kind == KIND_WORKER || part_is_user(process))
+    if (process->kind == KIND_SERVER || process->kind == KIND_WORKER ||
+        process->kind == KIND_CLIENT)
         impairments_add(process, IMPAIRMENT_DEAD_CONNECTIONS,
                         pools_wait_on_dead_connection(world, process->id), true);
 }
