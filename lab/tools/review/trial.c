@@ -8,9 +8,12 @@
 #include "sim/ledger/ledger.h"
 #include "sim/server/server.h"
 
-/* Components with a restart policy are running again by then. */
 /* The end of a fault shows whether the component has failed over. */
 #define LATE_WINDOW_NS (5 * SECOND_NS)
+
+/* Components with a restart policy are running again by then. */
+#define BOOT_NS         (5 * SECOND_NS)
+#define RECOVERY_END_NS (180 * SECOND_NS)
 
 static struct trial *trial_queue(struct review *review, enum trial_type type, const char *world,
                                  const char *commands, const struct spof_part *target)
