@@ -52,7 +52,7 @@ static int64_t impairments_sum_cpu_percent(const struct look *snapshot, const st
 static void impairments_take_cpu(const struct look *snapshot, const struct world *world,
                                  struct part *process, const struct part *host)
 {
-    const int64_t burnt = machine_at(world, host->id)->cpu.burnt / PERCENT_ONE;
+    const int64_t burnt = (int64_t)(machine_at(world, host->id)->cpu.burnt / PERCENT_ONE);
     const int64_t available = 100 - (int64_t)min_u64((uint64_t)burnt, MAX_STOLEN_PERCENT);
     const int64_t host_percent = 100 * impairments_sum_cpu_percent(snapshot, host) / available;
     int64_t thread_percent = 0;
