@@ -366,7 +366,7 @@ static const char *describe_replication(const struct problem_survey *survey,
         return NULL;
     if (part_is_stopped(peer) && !survey->frame->exploring &&
         problems_has_successor(survey->frame, survey->side, peer))
-        return PROBLEM_WORD("The replica has been promoted.", "레플리카가 승격됐습니다.");
+        return PROBLEM_WORD("The replica was promoted.", "페일오버됐습니다.");
     if (!acts_as_replica(snapshot, store))
         return NULL;
     if (!peer->up && store->kind == KIND_STORE && problems_use_role_names(survey->frame))
