@@ -7,7 +7,7 @@ import {scratch, until} from './browser.mjs';
 import {ENGINES} from './engines.mjs';
 import {FIRST_BUTTON, opening, readLesson} from './lessons.mjs';
 import {readFirstTourLosses} from './native.mjs';
-import {assertNoStripes} from './stripes.mjs';
+import {countStripePixels} from './stripes.mjs';
 
 const KOREAN_LESSON = readLesson('01-plug', 'ko');
 
@@ -92,7 +92,7 @@ async function typeHangul(tab) {
 
 /** Only Playwright and Puppeteer take screenshots. This overwrites the lab's screen, so it comes last. */
 async function checkSolidBlocks(tab) {
-  if (tab.screenshot) await assertNoStripes(tab);
+  if (tab.screenshot) assert.equal(await countStripePixels(tab), 0);
 }
 
 async function withBrowser(start, profile, play) {

@@ -1,5 +1,4 @@
 // Looks in a screenshot for stripes between the cells of buttons and charts.
-import {until} from './browser.mjs';
 
 /** Runs in the page. It draws a red shape from blocks and filled cells, and returns the rectangle that must be solid. */
 async function drawShape() {
@@ -22,12 +21,8 @@ async function countPalePixels({png, rectangle}) {
   return data.filter((red, at) => at % 4 === 0 && red - data[at + 1] < 255 - tolerance).length;
 }
 
-/** `tab` is one of engines.mjs, and shows the page from a host. A busy browser paints the shape late, whereas stripes would stay. */
-export async function assertNoStripes(tab) {
+/** `tab` is one of engines.mjs, and shows the page from a host. */
+export async function countStripePixels(tab) {
   const rectangle = await tab.evaluate(drawShape);
-  let count;
-  await until(async () => {
-    count = await tab.evaluate(countPalePixels, {png: (await tab.screenshot()).toString('base64'), rectangle});
-    return count === 0;
-  }, () => `${count} pixels show through a solid shape`);
+  return tab.evaluate(countPalePixels, {png: (await tab.screenshot()).toString('base64'), rectangle});
 }
