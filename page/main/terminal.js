@@ -21,9 +21,14 @@ const WIDEST_SPACING = 0, NO_SPACING = BLOCK_FONTS.length - 1; // A spacing is a
 let spacing = NO_SPACING;
 let hasKoreanFont = false;
 
+/** Firefox 140 parses the name of a FontFace as CSS, where no word may start with a digit. @param {number} index */
+function getBlockFontName(index) {
+  return `OutageBlocks${index}`;
+}
+
 function getFontFamily() {
   // WebKit takes the height of a row from the first font, and the Korean one has no room between lines.
-  return `"Outage Blocks ${spacing}", ${FONTS}, ${hasKoreanFont ? `"${KOREAN_FONT}", ` : ''}monospace`;
+  return `${getBlockFontName(spacing)}, ${FONTS}, ${hasKoreanFont ? `"${KOREAN_FONT}", ` : ''}monospace`;
 }
 
 export const terminal = new Terminal({
@@ -57,7 +62,7 @@ function addBlockFonts() {
   const cellWidthEm = context.measureText('W').width / 1000;
   // The range of weights keeps the browser from thickening a bold block.
   const descriptors = {unicodeRange: 'U+5F, U+2500-2593', weight: '400 700', sizeAdjust: `${Math.round(100 * cellWidthEm / BLOCK_WIDTH_EM)}%`};
-  BLOCK_FONTS.forEach(({bytes}, index) => document.fonts.add(new FontFace(`Outage Blocks ${index}`, bytes, descriptors)));
+  BLOCK_FONTS.forEach(({bytes}, index) => document.fonts.add(new FontFace(getBlockFontName(index), bytes, descriptors)));
 }
 
 /** A row has a whole number of device pixels, so its height changes when the window moves to another monitor. */
