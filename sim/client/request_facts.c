@@ -9,6 +9,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/tcp/tcp_reachability.h"
+#include "sim/net/way.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/route/queue.h"
 #include "sim/server/blocker.h"
@@ -146,8 +147,10 @@ struct request_facts request_facts_compute(const struct world *world)
     }
     facts.blocker = longest.cause;
 
+    /* An isolated server receives no requests, so it has nothing to publish. */
     for (uint32_t id = 0; !facts.dead_broker && (id = component_next(world, id, KIND_SERVER)) != 0;)
-        facts.dead_broker = queue_find_dead_broker(world, id);
+        if (!way_is_machine_isolated(world, component_at(world, id)->machine))
+            facts.dead_broker = queue_find_dead_broker(world, id);
     return facts;
 }
 

@@ -67,6 +67,19 @@ static void streams_start(const struct world *world, struct way *way)
     way->jitter = stream_of(world->seed, buffer, "jitter");
 }
 
+bool way_is_machine_isolated(const struct world *world, uint32_t machine)
+{
+    uint32_t cut_count = 0;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
+        if (other == machine)
+            continue;
+        if (!way_is_cut(world, machine, other))
+            return false;
+        cut_count++;
+    }
+    return cut_count > 1;
+}
+
 uint32_t way_need(struct world *world, uint32_t from, uint32_t to)
 {
     uint32_t index = way_find(world, from, to);

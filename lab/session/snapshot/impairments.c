@@ -114,14 +114,15 @@ static void impairments_take_disk(const struct look *snapshot, const struct worl
 /* A caller may hold a connection while it works on something else, and the database is then not to
  * blame for that time. */
 static int64_t impairments_count_borrowed_connections(const struct look *snapshot,
-                                                      const struct part *database)
+                                                      const struct part *database,
+                                                      bool only_consumers)
 {
     int64_t count = 0;
     for (const struct look_call *call = snapshot->calls;
          call < snapshot->calls + snapshot->call_count; call++) {
         const struct part *caller = look_part_id(snapshot, call->from);
         if (call->to == database->id && call->used && !call->copies && caller && !call->cut &&
-            !part_is_stopped(caller))
+            !part_is_stopped(caller) && (!only_consumers || caller->kind == KIND_WORKER))
             count += look_number(snapshot, caller, "pool_active");
     }
     return count;
@@ -140,7 +141,9 @@ static bool impairments_take_database(const struct look *snapshot, const struct 
                                                 [LOCK_ACTIVITY_DROP] = IMPAIRMENT_TABLE_LOCK,
                                                 [LOCK_ACTIVITY_DUMP] = IMPAIRMENT_DUMP};
     const struct sql_waits waits = sql_count_waits(world, database->id);
-    const uint64_t borrowed = (uint64_t)impairments_count_borrowed_connections(snapshot, database);
+    const uint64_t borrowed =
+        (uint64_t)impairments_count_borrowed_connections(snapshot, database, false);
+    const int64_t of_consumers = impairments_count_borrowed_connections(snapshot, database, true);
     const uint64_t half = max_u64(waits.active, borrowed) / 2;
     struct lock_queue_snapshot queue;
 
@@ -159,6 +162,8 @@ static bool impairments_take_database(const struct look *snapshot, const struct 
                         !catalog[database->kind]->copy_of(world, database->id),
                     true);
     impairments_add(database, IMPAIRMENT_STANDBY_WAIT, waits.for_standby > half, true);
+    database->impairments.blocks_only_consumers =
+        waits.for_disk && waits.for_disk + waits.for_lock <= (uint64_t)of_consumers;
     return waits.is_stalled || waits.for_disk > half;
 }
 

@@ -59,7 +59,8 @@ struct impairments {
     /* The messages that RabbitMQ has delivered to a consumer that can no longer acknowledge them.
      */
     uint32_t stuck_messages;
-    uint32_t awaited_peer; /* A process that is down or cut off, and for which a call waits. */
+    bool blocks_only_consumers; /* All the writes that wait in this database are consumers'. */
+    uint32_t awaited_peer;      /* A process that is down or cut off, and for which a call waits. */
 };
 
 static inline bool impairment_is_saturation(enum impairment impairment)

@@ -154,13 +154,9 @@ static void take_slot_ranges(struct look *look, const struct world *world)
 
 static void mark_isolated_components(struct look *look, const struct world *world)
 {
-    for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        uint32_t host = 0, cut_count = 0;
-        while (catalog[part->kind]->process && (host = component_next(world, host, KIND_MACHINE)) &&
-               (host == part->machine || way_is_cut(world, part->machine, host)))
-            cut_count += host != part->machine;
-        part->is_isolated = !host && cut_count > 1;
-    }
+    for (struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        part->is_isolated =
+            catalog[part->kind]->process && way_is_machine_isolated(world, part->machine);
 }
 
 /* Two masters do not call each other, so the calls would not show a partition between them. */

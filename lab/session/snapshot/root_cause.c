@@ -3,20 +3,11 @@
 
 #include <string.h>
 
+#include "lab/session/snapshot/root_cause_search.h"
 #include "sim/net/sql.h"
 
 #define NEXT_LIMIT_PERCENT 88
-#define FULL_POOL_PERCENT  95
 #define SLOW_NS            (200 * (int64_t)MS_NS)
-
-struct cause_search {
-    const struct look *snapshot;
-    struct root_causes causes, suspects;
-    struct root_cause
-        full_pool;           /* The first visited process without a free connection or thread. */
-    bool ignores_saturation; /* Requests fail without waiting, so no resource is to blame. */
-    bool is_visited[LOOK_PARTS];
-};
 
 bool root_cause_is_downstream(enum failure_reason reason)
 {
@@ -40,7 +31,7 @@ static bool root_cause_repeats(struct root_cause a, struct root_cause b)
     return a.component->machine == b.component->machine;
 }
 
-static void root_causes_insert(struct root_causes *causes, int index, struct root_cause cause)
+void root_causes_insert(struct root_causes *causes, int index, struct root_cause cause)
 {
     for (int i = 0; i < causes->count; i++)
         if (root_cause_repeats(causes->list[i], cause))
@@ -62,8 +53,7 @@ bool root_cause_is_saturation(struct root_cause cause)
     return cause.reason == REASON_POOL || cause.reason == REASON_THREADS;
 }
 
-/* A fault goes ahead of the saturated resources, because it may have saturated them. */
-static void root_causes_add(struct root_causes *causes, struct root_cause cause)
+void root_causes_add(struct root_causes *causes, struct root_cause cause)
 {
     int index = causes->count;
     while (!root_cause_is_saturation(cause) && index > 0 &&
@@ -72,8 +62,8 @@ static void root_causes_add(struct root_causes *causes, struct root_cause cause)
     root_causes_insert(causes, index, cause);
 }
 
-static void root_causes_add_impairments(struct root_causes *causes, const struct part *process,
-                                        uint32_t impairments)
+void root_causes_add_impairments(struct root_causes *causes, const struct part *process,
+                                 uint32_t impairments)
 {
     for (enum impairment impairment = 0; impairment < IMPAIRMENT_COUNT; impairment++) {
         if (!(impairments & IMPAIRMENT_BIT(impairment)))
@@ -88,7 +78,7 @@ static void root_causes_add_impairments(struct root_causes *causes, const struct
 
 /* --- The walk --------------------------------------------------------------------------------- */
 
-static bool root_cause_is_unavailable(const struct look *snapshot, const struct part *process)
+bool root_cause_is_unavailable(const struct look *snapshot, const struct part *process)
 {
     return !process->awaited && (part_is_stopped(process) || process->is_starting ||
                                  look_number(snapshot, process, "loading") ||
@@ -107,10 +97,20 @@ static enum failure_reason root_cause_check_call(const struct look *snapshot,
     return REASON_NONE;
 }
 
-/* Returns the process to which `caller` sends work in this call, or NULL. */
-static const struct part *root_cause_find_callee(const struct look *snapshot,
-                                                 const struct look_call *call,
-                                                 const struct part *caller)
+/* A server that only writes never consults its cache. */
+static bool root_cause_is_unused_cache(const struct look *snapshot, const struct look_call *call,
+                                       const struct part *callee)
+{
+    const struct part *caller = look_part_id(snapshot, call->from);
+    if (!call->optional || callee->kind != KIND_STORE || !caller || caller->kind != KIND_SERVER)
+        return false;
+    return look_setting(snapshot, caller, "cache") &&
+           !look_number(snapshot, caller, "cache_hits") &&
+           !look_number(snapshot, caller, "cache_misses");
+}
+
+const struct part *root_cause_find_callee(const struct look *snapshot, const struct look_call *call,
+                                          const struct part *caller)
 {
     /* A balancer that uses no backend has seen all of them fail their health checks. */
     const bool is_used = call->used || (caller->kind == KIND_BALANCER &&
@@ -119,7 +119,8 @@ static const struct part *root_cause_find_callee(const struct look *snapshot,
         return NULL;
 
     const struct part *callee = look_part_id(snapshot, call->to);
-    if (!callee || callee->kind == KIND_SENTINEL)
+    if (!callee || callee->kind == KIND_SENTINEL ||
+        root_cause_is_unused_cache(snapshot, call, callee))
         return NULL;
     return callee;
 }
@@ -133,6 +134,11 @@ static bool root_cause_waits_for(const struct look *snapshot, const struct part 
     if (sql_is_spoken(callee->kind))
         return look_number(snapshot, caller, "pool_active") ||
                look_number(snapshot, caller, "pool_pending");
+
+    /* A publish to a stopped RabbitMQ fails at once, unless its connection still seems open. */
+    if (caller->kind == KIND_SERVER && callee->kind == KIND_RABBITMQ && !callee->up &&
+        callee->id != snapshot->status.requests.dead_broker)
+        return true;
     return caller->impairments.awaited_peer == callee->id;
 }
 
@@ -141,10 +147,10 @@ static enum failure_reason root_cause_find_full_pool(const struct part *process)
 {
     if (part_is_stopped(process) || part_is_user(process))
         return REASON_NONE;
-    if (process->percent[RESOURCE_POOL] >= FULL_POOL_PERCENT)
+    if (process->percent[RESOURCE_POOL] >= ROOT_CAUSE_FULL_POOL_PERCENT)
         return REASON_POOL;
-    if (process->percent[RESOURCE_THREADS] >= FULL_POOL_PERCENT ||
-        process->percent[RESOURCE_WORKERS] >= FULL_POOL_PERCENT)
+    if (process->percent[RESOURCE_THREADS] >= ROOT_CAUSE_FULL_POOL_PERCENT ||
+        process->percent[RESOURCE_WORKERS] >= ROOT_CAUSE_FULL_POOL_PERCENT)
         return REASON_THREADS;
     return REASON_NONE;
 }
@@ -161,8 +167,30 @@ static bool root_cause_has_full_caller(const struct look *snapshot, const struct
     return false;
 }
 
-/* Adds the causes behind the process before its own, because it may only be waiting for them. */
-static void root_cause_visit(struct cause_search *search, const struct part *process)
+/* Returns the impairments of the process that could lead to the symptom of this search. */
+static uint32_t root_cause_select_relevant(const struct cause_search *search,
+                                           const struct part *process)
+{
+    uint32_t relevant = UINT32_MAX;
+    if (search->ignores_saturation)
+        relevant = IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION) - 1;
+    if (!root_cause_has_full_caller(search->snapshot, process))
+        relevant &= ~IMPAIRMENT_BIT(IMPAIRMENT_DISK_IO);
+
+    /* These faults affect a WebSocket's handshake, but not its messages. */
+    if (search->is_for_open_websockets)
+        relevant &= ~(IMPAIRMENT_BIT(IMPAIRMENT_INJECTED_ERRORS) |
+                      IMPAIRMENT_BIT(IMPAIRMENT_INJECTED_DELAYS));
+
+    /* Requests that only read pass the commits that wait for the disk. */
+    if (!search->is_for_backlog && process->impairments.blocks_only_consumers)
+        relevant &=
+            ~(IMPAIRMENT_DISK_FAULTS | IMPAIRMENT_BIT(IMPAIRMENT_STALLED_LOG) |
+              IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION) | IMPAIRMENT_BIT(IMPAIRMENT_DISK_IO));
+    return relevant;
+}
+
+void root_cause_visit(struct cause_search *search, const struct part *process)
 {
     const struct look *snapshot = search->snapshot;
     if (search->is_visited[process - snapshot->parts])
@@ -191,11 +219,7 @@ static void root_cause_visit(struct cause_search *search, const struct part *pro
             root_causes_add(&search->causes, stop);
     }
 
-    uint32_t relevant = UINT32_MAX;
-    if (search->ignores_saturation)
-        relevant = IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION) - 1;
-    if (!root_cause_has_full_caller(snapshot, process))
-        relevant &= ~IMPAIRMENT_BIT(IMPAIRMENT_DISK_IO);
+    const uint32_t relevant = root_cause_select_relevant(search, process);
     root_causes_add_impairments(&search->causes, process, process->impairments.harmful & relevant);
     root_causes_add_impairments(&search->suspects, process,
                                 process->impairments.suspected & relevant);
@@ -210,12 +234,18 @@ static void root_cause_visit(struct cause_search *search, const struct part *pro
 static bool root_cause_is_next_limit(const struct look *snapshot, struct root_cause suspect)
 {
     const struct part *host = look_part_id(snapshot, suspect.component->machine);
-    return suspect.reason == REASON_NONE && suspect.impairment == IMPAIRMENT_HIGH_CPU && host &&
-           host->percent[RESOURCE_CPU] >= NEXT_LIMIT_PERCENT;
+    if (suspect.reason != REASON_NONE || suspect.impairment != IMPAIRMENT_HIGH_CPU || !host)
+        return false;
+    if (host->percent[RESOURCE_CPU] >= NEXT_LIMIT_PERCENT)
+        return true;
+
+    /* Once most requests time out, the throughput no longer measures the work that is done. */
+    const int64_t served = snapshot->status.values[STATUS_THROUGHPUT];
+    const int64_t offered = snapshot->status.offered;
+    return 2 * served > offered && host->percent[RESOURCE_CPU] * offered > 100 * served;
 }
 
-/* A busy CPU that still has idle time limits less than a full pool does. */
-static struct root_causes root_cause_conclude(const struct cause_search *search)
+struct root_causes root_cause_conclude(const struct cause_search *search)
 {
     const struct root_causes *suspects = &search->suspects;
     const bool suspects_fault = suspects->count && !root_cause_is_saturation(suspects->list[0]);
@@ -253,7 +283,8 @@ static void root_cause_prepend_lost_capacity(struct cause_search *search)
         for (const struct look_call *call = snapshot->calls; own->to == process->id && call < end;
              call++) {
             const struct part *other = look_part_id(snapshot, call->to);
-            if (!other || !root_cause_shares_load(own, process, call, other))
+            if (!other || !root_cause_shares_load(own, process, call, other) ||
+                root_cause_is_unused_cache(snapshot, call, other))
                 continue;
 
             const enum failure_reason reason = root_cause_check_call(snapshot, call, other);
@@ -326,6 +357,7 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
     const struct part *origin = look_part_id(snapshot, recorded.component);
     const enum failure_reason reason = recorded.reason;
     search.ignores_saturation = !root_cause_suggests_waiting(snapshot, reason);
+    search.is_for_open_websockets = client && client->stays && !client->facts.offline;
 
     if (origin && !part_is_user(origin) && (reason == REASON_POOL || reason == REASON_THREADS))
         search.full_pool = (struct root_cause){origin, .reason = reason};
@@ -374,112 +406,4 @@ bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause
         count++;
     }
     return count > 1;
-}
-
-/* --- Messages --------------------------------------------------------------------------------- */
-
-/* Returns NULL unless the consumer has joined a Kafka group. */
-static const struct partition_assignment *root_cause_find_assignment(const struct look *snapshot,
-                                                                     const struct part *consumer)
-{
-    for (uint32_t i = 0; i < snapshot->waits.assignment_count; i++)
-        if (snapshot->waits.assignments[i].worker == consumer->id &&
-            snapshot->waits.assignments[i].group)
-            return &snapshot->waits.assignments[i];
-    return NULL;
-}
-
-/* Kafka's backlog is that of the whole group, in which a member may have nothing to do. */
-static bool root_cause_is_idle_member(const struct look *snapshot, const struct part *consumer)
-{
-    const struct partition_assignment *assignment = root_cause_find_assignment(snapshot, consumer);
-    return assignment && assignment->lag + assignment->unassigned_lag <= ROOT_CAUSE_MIN_BACKLOG;
-}
-
-bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer)
-{
-    if (consumer->kind != KIND_WORKER || consumer->hides ||
-        root_cause_is_idle_member(snapshot, consumer))
-        return false;
-    if (consumer->impairments.stuck_messages > 1 ||
-        look_number(snapshot, consumer, "backlog") >
-            ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered)
-        return true;
-
-    /* RabbitMQ hides a backlog in the prefetch. Kafka's lag also counts what awaits a commit. */
-    return look_broker(snapshot, consumer, KIND_RABBITMQ) &&
-           look_number(snapshot, consumer, "lag") > ROOT_CAUSE_MIN_BACKLOG &&
-           look_number(snapshot, consumer, "oldest") > (int64_t)SECOND_NS;
-}
-
-/* Returns REASON_NONE if the consumer receives messages. */
-static struct root_cause root_cause_check_consumer(const struct look *snapshot,
-                                                   const struct part *consumer)
-{
-    const struct part *broker = look_part_id(snapshot, consumer->to);
-    if (root_cause_is_unavailable(snapshot, consumer))
-        return (struct root_cause){consumer, .reason = REASON_UNAVAILABLE};
-    if (consumer->percent[RESOURCE_WORKERS] >= FULL_POOL_PERCENT &&
-        !consumer->impairments.stuck_messages)
-        return (struct root_cause){0}; /* It is still busy with what it has fetched. */
-    if (broker && root_cause_is_unavailable(snapshot, broker))
-        return (struct root_cause){broker, .reason = REASON_UNAVAILABLE};
-    if (broker && consumer->cut_to && broker->is_isolated)
-        return (struct root_cause){broker, .reason = REASON_PARTITION};
-    if (consumer->cut_to)
-        return (struct root_cause){consumer, .reason = REASON_PARTITION};
-    return (struct root_cause){0};
-}
-
-/* Publishers without confirms notice nothing, so no request records this cause. */
-static void root_cause_visit_broker(struct cause_search *search, const struct part *broker)
-{
-    root_cause_visit(search, broker);
-    if (root_cause_is_unavailable(search->snapshot, broker))
-        root_causes_add(&search->causes, (struct root_cause){broker, .reason = REASON_UNAVAILABLE});
-    else if (broker->is_isolated)
-        root_causes_add(&search->causes, (struct root_cause){broker, .reason = REASON_PARTITION});
-}
-
-/* After a rebalance, a member is overloaded by the partitions that it has taken over. */
-static void root_cause_prepend_lost_members(struct root_causes *causes, const struct look *snapshot)
-{
-    const struct partition_assignment *busy =
-        root_cause_find_assignment(snapshot, causes->list[0].component);
-    for (uint32_t i = 0; busy && busy->partitions > 1 && i < snapshot->waits.assignment_count;
-         i++) {
-        const struct partition_assignment *other = &snapshot->waits.assignments[i];
-        const struct part *member = look_part_id(snapshot, other->worker);
-        if (!member || other->group != busy->group)
-            continue;
-
-        const struct root_cause stop = root_cause_check_consumer(snapshot, member);
-        if (stop.component == member)
-            root_causes_insert(causes, 0, stop);
-    }
-}
-
-struct root_causes root_causes_of_backlog(const struct look *snapshot)
-{
-    struct cause_search search = {.snapshot = snapshot};
-    const struct part *broker = look_part_id(snapshot, snapshot->status.requests.dead_broker);
-    if (broker)
-        root_cause_visit_broker(&search, broker);
-
-    for (const struct part *consumer = snapshot->parts;
-         consumer < snapshot->parts + snapshot->part_count; consumer++) {
-        if (!root_cause_has_backlog(snapshot, consumer))
-            continue;
-
-        const struct root_cause stop = root_cause_check_consumer(snapshot, consumer);
-        if (stop.reason != REASON_NONE)
-            root_causes_add(&search.causes, stop);
-        else
-            root_cause_visit(&search, consumer);
-    }
-
-    struct root_causes causes = root_cause_conclude(&search);
-    if (causes.count && root_cause_is_saturation(causes.list[0]))
-        root_cause_prepend_lost_members(&causes, snapshot);
-    return causes;
 }

@@ -23,6 +23,26 @@
     "add server a on app-1 service=10ms\nadd server b on app-2 service=10ms\n"                     \
     "add balancer lb on edge-1 to=a,b\nadd client users on users-1 to=lb op=http rate=300/s\n"
 
+#define TWO_PUBLISHERS                                                                             \
+    "machine users-1\nmachine edge-1\nmachine app-1\nmachine app-2\nmachine mq-1\n"                \
+    "add rabbitmq mq on mq-1\nadd server a on app-1 publish=mq\nadd server b on app-2 "            \
+    "publish=mq\n"                                                                                 \
+    "add balancer lb on edge-1 to=a,b\nadd client users on users-1 to=lb op=http rate=100/s\n"     \
+    "add worker mail on mq-1 from=mq work=1ms\n"
+
+#define WRITER                                                                                     \
+    "machine users-1\nmachine app-1\nmachine mysql-1\nmachine redis-1\n"                           \
+    "add mysql db on mysql-1\nadd store cache on redis-1\n"                                        \
+    "add server web on app-1 service=1ms calls=db calls_op=insert query_time=20ms cache=cache\n"   \
+    "add client users on users-1 to=web op=http rate=150/s\n"
+
+#define REQUEUE                                                                                    \
+    "machine users-1\nmachine app-1\nmachine db-1 cores=1\nmachine mq-1\nmachine worker-1\n"       \
+    "add postgres db on db-1 statement_cost=2.5ms\nadd rabbitmq mq on mq-1\n"                      \
+    "add server web on app-1 publish=mq\nadd client users on users-1 to=web op=http rate=150/s\n"  \
+    "add worker mail on worker-1 from=mq work=1ms threads=4 calls=db "                             \
+    "default-requeue-rejected=yes\n"
+
 #define CHAT                                                                                       \
     "machine users-1\nmachine app-1\nmachine mysql-1\nadd mysql db on mysql-1\nadd table "         \
     "messages on db\n"                                                                             \
@@ -117,6 +137,28 @@ static void the_caption_starts_with_the_root_cause(void **state)
         {QUEUE, "fill-disk mq-1;run 12",
          "RabbitMQ's disk is full. RabbitMQ blocks publishers (disk alarm).",
          "Requests succeed, but their messages do not reach the broker."},
+        {TWO_PUBLISHERS, "isolate app-2;run 20", "A network partition cuts off b.",
+         "Requests are succeeding."},
+        {TWO_PUBLISHERS, "isolate mq-1;run 3", "A network partition cuts off RabbitMQ.",
+         "Requests succeed, but their messages do not reach the broker."},
+        /* Only the consumers' writes wait for the disk, and no request waits for a consumer. */
+        {QUEUE, "set db statement_cost=0.2ms;set mysql-1 fsync=8ms;set users rate=1200/s;run 8",
+         "The server's CPU is saturated. Messages are waiting to be processed.", NULL},
+        /* In the next four, a fault is present, but the symptom does not depend on it. */
+        {QUEUE, "fill-disk mysql-1;set users rate=2000/s;run 5",
+         "MySQL's CPU is saturated. As a result, the server's pool is exhausted. Messages are "
+         "waiting to be processed.",
+         NULL},
+        {QUEUE, "kill mq;run 1;fill-disk mysql-1;run 3", "RabbitMQ is down. MySQL's disk is full.",
+         "Every request is failing."},
+        {WRITER, "kill cache;set users rate=1200/s;run 3",
+         "The connection pool of the server is exhausted. Redis is down.", NULL},
+        {CHAT, "slow-answers chat 20% by=2s;set users send=20/s;run 3",
+         "All STOMP handler threads of the server are busy. The server delays its responses. 9,000 "
+         "messages are waiting.",
+         NULL},
+        {REQUEUE, "fill-disk db-1;run 8",
+         "PostgreSQL's disk is full. Messages are waiting to be processed.", NULL},
         {QUEUE, "pause mail-2;run 5",
          "The consumer mail-2 is frozen. 250 unacked messages are stuck.",
          "Requests are succeeding."},
