@@ -181,7 +181,7 @@ static void console_page_draw_buttons(const struct console_page *page, const str
         count++;
     const bool padded = canvas->large || canvas->phone;
     struct ui_button enter = {"Enter", page->enter_label, .primary = true, .padded = padded,
-                              .columns = 25 + 2 * canvas->large};
+                              .columns = 26 + canvas->large};
     if (canvas->phone)
         enter.columns = area.columns;
     for (int i = 0; canvas->phone && i < count; i++)

@@ -48,6 +48,19 @@ static void check_drill_sizes(struct lab *lab)
     }
 }
 
+/* This is the longest label of the main button, whose width is fixed. */
+static void check_ending_button(struct lab *lab)
+{
+    const struct drill *drill = drill_view_of(&lab->model)->drill;
+    if (drill_verdict(drill) != DRILL_PASSED || drill_busy(drill))
+        return;
+
+    model_set_language(&lab->model, LANGUAGE_EN);
+    page_resize(lab, 80, 24);
+    assert_shows(lab, "Enter  See the checklist");
+    check_drill_sizes(lab);
+}
+
 /* Each picture ends in the state that its drill's final fault has left. */
 static void check_final_picture(struct lab *lab, const char *id)
 {
@@ -111,6 +124,7 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
             assert_true(taps < MAX_DRILL_TAPS);
             if (checked != view->caption.name || file_editor_is_open(&lab->model))
                 check_drill_sizes(lab);
+            check_ending_button(lab);
             checked = view->caption.name;
             tap(lab, spot_key("Enter"));
         }
