@@ -165,7 +165,7 @@ static const struct metric metrics[] = {
     {"dark", UNIT_DURATION, METRIC_COUNTER, 0, read_dark,
      "Downtime: whole seconds in which fewer than half of the requests succeeded. Each long-lived "
      "connection counts as one request",
-     "다운타임. 요청 성공률이 절반 미만이었던 시간을 초 단위로 합산합니다. 지속 연결 하나는 요청 "
+     "중단 시간. 요청 성공률이 절반 미만이었던 시간을 초 단위로 합산합니다. 지속 연결 하나는 요청 "
      "한 건으로 계산합니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},
     {"availability", UNIT_PERCENT, METRIC_GAUGE, 0, read_availability,
@@ -176,7 +176,7 @@ static const struct metric metrics[] = {
     {"downtime", UNIT_DURATION, METRIC_COUNTER, 0, read_downtime,
      "Exact downtime: the time during which all requests or deliveries failed or stalled, or no "
      "long-lived connection worked",
-     "정확한 다운타임. 모든 요청이나 메시지 전달이 실패하거나 멈춰 있던 시간, 또는 동작하는 지속 "
+     "정확한 중단 시간. 모든 요청이나 메시지 전달이 실패하거나 멈춰 있던 시간, 또는 동작하는 지속 "
      "커넥션이 하나도 없던 "
      "시간입니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},

@@ -484,7 +484,7 @@ const struct metric client_metrics[] = {
      "Downtime: whole seconds in which fewer than half of the requests succeeded. With rate=max, "
      "this includes seconds in which the client only waited for a response. With op=ws, seconds in "
      "which fewer than half of the users were connected and got their messages in time also count",
-     "다운타임. 요청 성공률이 절반 미만이었던 시간을 초 단위로 합산합니다. rate=max에서는 응답만 "
+     "중단 시간. 요청 성공률이 절반 미만이었던 시간을 초 단위로 합산합니다. rate=max에서는 응답만 "
      "기다린 시간을, op=ws에서는 접속해 메시지를 제때 받은 사용자가 절반 미만이었던 시간을 "
      "포함합니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},
@@ -548,7 +548,7 @@ const struct metric client_metrics[] = {
      .flags = METRIC_UNSCRAPED},
     {"offline_max", UNIT_DURATION, METRIC_GAUGE, 0, read_offline_max,
      "A WebSocket user's downtime: the longest time for which one was stranded or disconnected",
-     "WebSocket 사용자의 다운타임. 한 사용자가 고립됐거나 연결이 끊겨 있던 최장 시간",
+     "WebSocket 사용자의 중단 시간. 한 사용자가 고립됐거나 연결이 끊겨 있던 최장 시간",
      .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED | METRIC_DOWNTIME},
     {"late", UNIT_COUNT, METRIC_COUNTER, 0, read_late,
      "Deliveries that arrived later than timeout. They lower availability (op=ws)",

@@ -145,7 +145,7 @@ const struct metric alert_metrics[] = {
      .sense = SENSE_NEUTRAL},
     {"downtime_at_page", UNIT_DURATION, METRIC_GAUGE, 0, read_downtime_at_page,
      "Downtime (world.downtime) that had passed before the first page",
-     "첫 온콜 알림 전까지 누적된 다운타임(world.downtime)", .sense = SENSE_NEUTRAL},
+     "첫 온콜 알림 전까지 누적된 중단 시간(world.downtime)", .sense = SENSE_NEUTRAL},
     {"silent_time", UNIT_DURATION, METRIC_COUNTER, 0, read_silent_time,
      "Time that has passed before the first page. With .since, it is the delay from the mark",
      "첫 온콜 알림 전까지 지난 시간. .since를 붙이면 mark부터 온콜 알림까지 걸린 시간입니다",

@@ -105,7 +105,7 @@ static void write_table_heading(struct document *document, const char *title)
     cells_draw(document, row, STYLE_MUTED,
                (const char *const[]){tr(language, "Lost writes", "쓰기 유실"),
                                      tr(language, "Failed", "실패"),
-                                     tr(language, "Downtime", "다운타임")});
+                                     tr(language, "Downtime", "중단 시간")});
 }
 
 static void write_table_row(struct document *document, const char *mark, const char *text,

@@ -25,7 +25,7 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
     else if (goal->condition)
         text_printf(to, tr(language, "%s at the end", "종료 시점에 %s"), goal->condition);
     else if (goal->loss == INCIDENT_DOWNTIME)
-        text_printf(to, tr(language, "At most %s of downtime", "다운타임 %s 이하"), max);
+        text_printf(to, tr(language, "At most %s of downtime", "중단 시간 %s 이하"), max);
     else if (goal->loss == INCIDENT_FAILED)
         text_printf(to, tr(language, "At most %s failed requests", "실패한 요청 %s건 이하"), max);
     else if (goal->max)

@@ -11,7 +11,7 @@ const struct drill_total_type drill_total_types[DRILL_TOTALS] = {
     [DRILL_ACKED] = {"acked", UNIT_COUNT, NULL, {{NULL, NULL}}},
     [DRILL_LOST] = {"lost", UNIT_COUNT, "excess-lost", {{"Lost writes", "유실된 쓰기"}}},
     [DRILL_ERRORS] = {"failed", UNIT_COUNT, "excess-failed", {{"Failed requests", "실패한 요청"}}},
-    [DRILL_DOWNTIME] = {"downtime", UNIT_DURATION, "excess-downtime", {{"Downtime", "다운타임"}}}};
+    [DRILL_DOWNTIME] = {"downtime", UNIT_DURATION, "excess-downtime", {{"Downtime", "중단 시간"}}}};
 
 /* A client that the story has not added yet counts as 0. */
 static int64_t drill_read_metric(const struct drill *drill, const char *component,

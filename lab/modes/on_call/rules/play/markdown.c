@@ -35,7 +35,7 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
 {
     text_printf(
         to,
-        tr(language, "lost %s, failed %s, downtime %s s", "유실 %s건, 실패 %s건, 다운타임 %s초"),
+        tr(language, "lost %s, failed %s, downtime %s s", "유실 %s건, 실패 %s건, 중단 시간 %s초"),
         oncall_loss_digits(losses->totals[INCIDENT_LOST]).digits,
         oncall_loss_digits(losses->totals[INCIDENT_FAILED]).digits,
         GROUPED((uint64_t)losses->totals[INCIDENT_DOWNTIME] / SECOND_NS));
