@@ -10,7 +10,7 @@
     question: "Redis 마스터가 죽으면 어떻게 되나요?"
     conclusion: "레플리카가 승격되고 앱이 전환할 때까지(Sentinel 타임아웃이 5초면 {sentinel:host}) 쓰기가 실패하고, 복제가 비동기이므로 마지막 쓰기는 유실될 수 있습니다."
     fix: "레플리카와 Sentinel 3대를 두고 `spring.data.redis.lettuce.read-from=upstream`과 `spring.data.redis.timeout=1s`를 설정하세요."
-    words: "마스터 다운, 마스터 장애, Redis 고가용성, 페일오버 시간, 중단 시간, 다운타임, 서비스 유지, Redis 이중화, 장애 조치, 레디스 마스터가 죽으면, 마스터가 죽으면 몇 초 중단"
+    words: "마스터 다운, 마스터 장애, Redis 고가용성, 페일오버 시간, 중단 시간, 서비스 유지, Redis 이중화, 장애 조치, 레디스 마스터가 죽으면, 마스터가 죽으면 몇 초 중단"
 
 - id: lost-writes
   tour: story
