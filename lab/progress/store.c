@@ -164,7 +164,8 @@ static void migrate(struct progress *progress, int version)
         store_close(progress);
 }
 
-/* What changes the file as a whole is done by one lab at a time; the others look again after it. */
+/* One lab at a time opens the file, because opening may rename it. A lab that still read the old
+ * file could mistake the new file's journal for its own, and delete it. */
 static int folder_lock(const struct progress *progress)
 {
     char path[STORE_PATH_BYTES];
@@ -175,15 +176,10 @@ static int folder_lock(const struct progress *progress)
     return folder;
 }
 
-static void change(struct progress *progress)
+static void change(struct progress *progress, enum found found, int version)
 {
-    int version = 0, folder = folder_lock(progress), flags = SQLITE_OPEN_READWRITE;
-    store_close(progress); /* another lab may have put another file there meanwhile */
-    enum found found = FOUND_TROUBLE;
-    if (connect(progress, flags | SQLITE_OPEN_CREATE))
-        found = examine(progress, &version);
     if (found == FOUND_DAMAGED && set_aside(progress) &&
-        connect(progress, flags | SQLITE_OPEN_CREATE))
+        connect(progress, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE))
         found = examine(progress, &version);
     if (progress->db && found == FOUND_OLD)
         migrate(progress, version);
@@ -191,8 +187,6 @@ static void change(struct progress *progress)
         progress->writable = true;
     else
         store_close(progress);
-    if (folder >= 0)
-        close(folder);
 }
 
 static bool folder_make(const char *path)
@@ -228,10 +222,25 @@ static bool can_write(const struct progress *progress)
            faccessat(AT_FDCWD, dirname(path), W_OK, AT_EACCESS) == 0;
 }
 
+static void store_check_file(struct progress *progress)
+{
+    int version = 0;
+    enum found found = examine(progress, &version);
+    if (found == FOUND_OLD || found == FOUND_DAMAGED)
+        change(progress, found, version);
+    else if (found == FOUND_NEWER)
+        newer(progress, version);
+    else if (found == FOUND_GOOD && can_write(progress))
+        progress->writable = true;
+    else if (found == FOUND_GOOD)
+        store_trouble(progress, TROUBLE_READ_ONLY, progress->path, NULL);
+    else
+        store_close(progress);
+}
+
 void store_open(struct progress *progress)
 {
     struct stat about;
-    int version = 0;
     bool there = stat(progress->path, &about) == 0;
     if (!progress->path[0] || (!there && errno == ENOENT && !progress->make))
         return;
@@ -243,17 +252,10 @@ void store_open(struct progress *progress)
         store_trouble(progress, TROUBLE_NOT_MADE, progress->path, strerror(errno));
         return;
     }
-    if (!connect(progress, SQLITE_OPEN_READWRITE | (there ? 0 : SQLITE_OPEN_CREATE)))
-        return;
-    enum found found = examine(progress, &version);
-    if (found == FOUND_OLD || found == FOUND_DAMAGED)
-        change(progress);
-    else if (found == FOUND_NEWER)
-        newer(progress, version);
-    else if (found == FOUND_GOOD && can_write(progress))
-        progress->writable = true;
-    else if (found == FOUND_GOOD)
-        store_trouble(progress, TROUBLE_READ_ONLY, progress->path, NULL);
-    else
-        store_close(progress);
+
+    const int folder = folder_lock(progress);
+    if (connect(progress, SQLITE_OPEN_READWRITE | (there ? 0 : SQLITE_OPEN_CREATE)))
+        store_check_file(progress);
+    if (folder >= 0)
+        close(folder);
 }

@@ -1,7 +1,9 @@
 /* A file of progress that is older, newer, damaged, or stands where none can be. */
 #include "tests/unit/fixtures/progress_disk.h"
 
+#include <fcntl.h>
 #include <grp.h>
+#include <sys/file.h>
 
 /* --- versions --------------------------------------------------------------------------------- */
 
@@ -160,6 +162,42 @@ static void a_damaged_file_is_set_aside_once_by_several_labs(void **state)
     place_remove(&place);
 }
 
+static struct {
+    const char *folder;
+    unsigned locked, unlocked;
+} opens;
+
+/* SQLite calls this for each new connection. */
+static int count_open(sqlite3 *db, char **error, const sqlite3_api_routines *routines)
+{
+    (void)db, (void)error, (void)routines;
+    const int folder = open(opens.folder, O_RDONLY | O_DIRECTORY);
+    if (flock(folder, LOCK_EX | LOCK_NB) == 0)
+        opens.unlocked++;
+    else
+        opens.locked++;
+    close(folder);
+    return SQLITE_OK;
+}
+
+/* The test above meets this race only once in hundreds of runs. */
+static void no_lab_can_rename_the_file_while_another_opens_it(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    progress_close(open_good(&place));
+    damage(&place, 0, 16, 0x5a);
+
+    opens.folder = place.folder;
+    assert_int_equal(sqlite3_auto_extension((void (*)(void))count_open), SQLITE_OK);
+    progress_close(progress_open(place.file, NOW));
+    sqlite3_reset_auto_extension();
+
+    assert_int_equal(opens.unlocked, 0);
+    assert_true(opens.locked > 0);
+    place_remove(&place);
+}
+
 /* --- places where it cannot be ---------------------------------------------------------------- */
 
 static void assert_unusable(const char *path, const char *says)
@@ -245,6 +283,7 @@ int main(void)
         cmocka_unit_test(a_newer_file_is_read_and_never_written),
         cmocka_unit_test(a_damaged_file_is_set_aside),
         cmocka_unit_test(a_damaged_file_is_set_aside_once_by_several_labs),
+        cmocka_unit_test(no_lab_can_rename_the_file_while_another_opens_it),
         cmocka_unit_test(a_folder_or_a_pipe_in_its_place),
         cmocka_unit_test(a_folder_that_is_only_read),
     };
