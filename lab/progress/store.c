@@ -176,19 +176,6 @@ static int folder_lock(const struct progress *progress)
     return folder;
 }
 
-static void change(struct progress *progress, enum found found, int version)
-{
-    if (found == FOUND_DAMAGED && set_aside(progress) &&
-        connect(progress, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE))
-        found = examine(progress, &version);
-    if (progress->db && found == FOUND_OLD)
-        migrate(progress, version);
-    else if (progress->db && found == FOUND_GOOD)
-        progress->writable = true;
-    else
-        store_close(progress);
-}
-
 static bool folder_make(const char *path)
 {
     char folder[STORE_PATH_BYTES];
@@ -226,8 +213,12 @@ static void store_check_file(struct progress *progress)
 {
     int version = 0;
     enum found found = examine(progress, &version);
-    if (found == FOUND_OLD || found == FOUND_DAMAGED)
-        change(progress, found, version);
+    if (found == FOUND_DAMAGED && set_aside(progress) &&
+        connect(progress, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE))
+        found = examine(progress, &version);
+
+    if (found == FOUND_OLD)
+        migrate(progress, version);
     else if (found == FOUND_NEWER)
         newer(progress, version);
     else if (found == FOUND_GOOD && can_write(progress))
