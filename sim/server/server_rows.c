@@ -465,6 +465,20 @@ const struct parameter server_parameters[] = {
                             "instead of hanging (-XX:+ExitOnOutOfMemoryError)",
                             "첫 OutOfMemoryError에서 JVM이 멈춰 있지 않고 종료 코드 3으로 종료할지 "
                             "여부(-XX:+ExitOnOutOfMemoryError)"},
+    [SERVER_SESSION_TIMEOUT] = {"session_timeout", UNIT_DURATION, SECOND_NS, YEAR_NS, "30min", NULL,
+                                true,
+                                "Idle time after which a session expires. Each request renews it",
+                                "세션이 만료되는 유휴 시간. 요청이 올 때마다 갱신됩니다"},
+    [SERVER_CACHE_HANDLER] =
+        {"cache_error_handler", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "With yes, a cache error counts as a miss, as with a CacheErrorHandler that only logs. "
+         "With no, which the Spring stacks set, the error fails the request",
+         "yes이면 로그만 남기는 CacheErrorHandler처럼 캐시 에러를 미스로 처리합니다. Spring 스택의 "
+         "기본값인 no이면 요청이 실패합니다"},
+    [SERVER_MAX_MESSAGE] =
+        {"max_message", UNIT_SIZE, 1, 1000000000, "unlimited", "unlimited=max", true,
+         "Largest WebSocket message that the server accepts. A larger one closes the connection",
+         "서버가 받는 WebSocket 메시지의 최대 크기. 초과하면 커넥션을 닫습니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==
