@@ -189,6 +189,21 @@ static void a_finished_chat_stays_passed(void **state)
     place_remove(&place);
 }
 
+/* This file stores each fact of a level, and the learner's position, as a result record. */
+static void result_records_restore_the_level_and_the_position(void **state)
+{
+    (void)state;
+    struct where place = import_text(RELEASED "progress-0.15.0.txt");
+    struct lab *lab = start_program(&place);
+    const struct design *design = design_of(&lab->model);
+    press_keys(lab, KEYS_MAIN_BUTTON);
+    assert_int_equal(design->levels.level, 3);
+    assert_int_equal(design->levels.changes,
+                     parse_changes(design, "bus,sockets,threads,second,always,autostart"));
+    kill_program(lab);
+    place_remove(&place);
+}
+
 /* --- Links ------------------------------------------------------------------------------------ */
 
 static void a_link_opens_its_level_with_its_changes(void **state)
@@ -216,9 +231,11 @@ static void a_link_opens_its_level_with_its_changes(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(the_progress_file_restores_every_mode),
-                                       cmocka_unit_test(its_export_restores_every_mode),
-                                       cmocka_unit_test(a_finished_chat_stays_passed),
-                                       cmocka_unit_test(a_link_opens_its_level_with_its_changes)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_progress_file_restores_every_mode),
+        cmocka_unit_test(its_export_restores_every_mode),
+        cmocka_unit_test(a_finished_chat_stays_passed),
+        cmocka_unit_test(result_records_restore_the_level_and_the_position),
+        cmocka_unit_test(a_link_opens_its_level_with_its_changes)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
