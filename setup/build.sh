@@ -43,9 +43,24 @@ describe_build_step() {
     esac
 }
 
+# configure_preset PRESET: runs CMake in the checkout.
+configure_preset() {
+    local cache="build/$1/CMakeCache.txt" generator=""
+    if [ -e "$cache" ]; then
+        cmake --preset "$1" && return
+        # The cache holds the libraries' paths, and `brew upgrade` moves a library to a folder with its new version.
+        echo "Configuring failed, so it is repeated without $cache."
+        generator=$(sed -n 's/^CMAKE_GENERATOR:INTERNAL=//p' "$cache")
+        rm "$cache"
+    elif command -v ninja >/dev/null; then
+        generator=Ninja
+    fi
+    cmake --preset "$1" ${generator:+-G "$generator"}
+}
+
 # try_build PRESET [TARGET...]: configures and builds, with all output in build/PRESET.log.
 try_build() {
-    local preset=$1 log="$here/build/$1.log" expected="" generator="" progress status=0
+    local preset=$1 log="$here/build/$1.log" expected="" progress status=0
     shift
     mkdir -p "$here/build"
     : >"$log"
@@ -58,9 +73,7 @@ try_build() {
     fi
     show_progress "$expected" describe_build_step "$log" >/dev/null &
     progress=$!
-    # A folder that exists keeps its generator.
-    [ -e "$here/build/$preset/CMakeCache.txt" ] || ! command -v ninja >/dev/null || generator=-GNinja
-    (cd "$here" && cmake --preset "$preset" $generator &&
+    (cd "$here" && configure_preset "$preset" &&
         NINJA_STATUS="[%p] " cmake --build --preset "$preset" -j "$(cores)" ${1:+--target "$@"}) >"$log" 2>&1 || status=$?
     stop_progress $progress
     return $status

@@ -4,7 +4,7 @@
 
 PLAY_PACKAGES="gcc libc6-dev make ninja-build cmake pkg-config libncurses-dev libuv1-dev libmd4c-dev libunistring-dev libsqlite3-dev libyaml-dev zlib1g-dev liblua5.1-0-dev lua-cjson-dev lua-bitop-dev"
 TEST_PACKAGES="$PLAY_PACKAGES libjansson-dev libcmocka-dev libvterm-dev mold python3 cmark-gfm"
-CHECK_PACKAGES="$TEST_PACKAGES git clang clang-format clang-tidy libclang-rt-dev tshark redis-tools python3-markdown-it flake8 mypy"
+CHECK_PACKAGES="$TEST_PACKAGES git clang clang-format clang-tidy libclang-rt-dev tshark redis-tools python3-markdown-it flake8 mypy python3-venv"
 BREW_PACKAGES="cmake ninja pkgconf ncurses libuv md4c libunistring sqlite libyaml zlib" # for PLAY_PACKAGES on a Mac
 
 missing_packages() {

@@ -28,9 +28,9 @@ bool memory_is_low(uint64_t *used_bytes)
 {
     uint32_t pressure = 0;
     uint64_t total = 0;
-    size_t pressure_bytes = sizeof pressure, all_bytes = sizeof all;
-    *taken = read_vm_info().phys_footprint;
+    size_t pressure_bytes = sizeof pressure, total_bytes = sizeof total;
+    *used_bytes = read_vm_info().phys_footprint;
     sysctlbyname("kern.memorystatus_vm_pressure_level", &pressure, &pressure_bytes, NULL, 0);
-    sysctlbyname("hw.memsize", &all, &all_bytes, NULL, 0);
+    sysctlbyname("hw.memsize", &total, &total_bytes, NULL, 0);
     return pressure == PRESSURE_CRITICAL && *used_bytes > total / 4;
 }
