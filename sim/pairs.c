@@ -256,9 +256,10 @@ void pairs_preset(const struct kind *kind, struct pairs *pairs)
 {
     for (const struct preset *row = kind->presets; row && row->choice != 0; row++) {
         if (!pairs->given[row->parameter] || pairs->values[row->parameter] != row->choice ||
-            pairs->given[row->sets])
+            (pairs->given[row->sets] && !pairs->unset[row->sets]))
             continue;
         pairs->given[row->sets] = true;
+        pairs->unset[row->sets] = false;
         pairs->values[row->sets] = row->value;
     }
 }
@@ -440,11 +441,44 @@ static void copies_put(struct world *world, struct fleet *fleet, struct pairs *p
     }
 }
 
+/* Unsets the values that came from a choice that the pairs replace, so that one program does not
+ * keep the defaults of another. A chat server must still accept its users' WebSockets. */
+static void unset_replaced_presets(struct world *world, uint32_t id, struct pairs *pairs)
+{
+    const struct kind *kind = component_kind(world, id);
+    for (const struct preset *row = kind->presets; row && row->choice != 0; row++) {
+        if (!pairs->given[row->parameter] || pairs->given[row->sets] ||
+            parameter_get_configured(world, id, row->parameter) != row->choice ||
+            parameter_get_configured(world, id, row->sets) != row->value ||
+            (kind == catalog[KIND_SERVER] && row->sets == SERVER_WEBSOCKET))
+            continue;
+        const struct parameter *parameter = &kind->parameters[row->sets];
+        pairs->given[row->sets] = pairs->unset[row->sets] = true;
+        parameter_parse(world, parameter, parameter->initial, &pairs->values[row->sets],
+                        &(struct error){0});
+    }
+}
+
+/* An unset parameter returns to the default of the component's program. */
+static void restore_presets(const struct world *world, uint32_t id, struct pairs *pairs)
+{
+    for (const struct preset *row = component_kind(world, id)->presets; row && row->choice != 0;
+         row++) {
+        if (!pairs->unset[row->sets] || pairs->given[row->parameter] ||
+            parameter_get_configured(world, id, row->parameter) != row->choice)
+            continue;
+        pairs->unset[row->sets] = false;
+        pairs->values[row->sets] = row->value;
+    }
+}
+
 bool set_component(struct world *world, uint32_t id, const struct command *command, unsigned first,
                    struct pairs *pairs, struct error *error)
 {
     const struct kind *kind = component_kind(world, id);
     struct fleet *fleet = fleet_led_by(world, id);
+    unset_replaced_presets(world, id, pairs);
+    restore_presets(world, id, pairs);
     bool good = set_check(world, id, command, first, pairs, error);
     for (uint32_t place = 1; good && fleet != NULL && place < fleet->pods.count; place++)
         good = copy_at(world, fleet, place) == 0 ||

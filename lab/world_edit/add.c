@@ -35,7 +35,7 @@ void plan_placeholder_client(struct plan *plan, const char *key, const char *to,
 static const char *plan_web_server(struct plan *plan, const char *base_name, const char *settings)
 {
     char all_settings[LIST_BYTES];
-    snprintf(all_settings, sizeof all_settings, "service=2ms%s", settings);
+    snprintf(all_settings, sizeof all_settings, "stack=tomcat service=2ms%s", settings);
     return plan_new_component(plan, "server", base_name, "app-1", all_settings);
 }
 

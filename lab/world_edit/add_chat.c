@@ -7,20 +7,19 @@
 #include "lab/world_edit/wiring.h"
 #include "sim/sql/table.h"
 
-#define CHAT_SERVER_SETTINGS "stack=stomp startup=10s shutdown=graceful"
+#define CHAT_SERVER_SETTINGS "stack=stomp"
 /* These limits are those of Debian's nginx on two cores. */
 #define CHAT_NGINX_SETTINGS                                                                        \
     "program=nginx check=no max_fails=0 worker_processes=2 worker_connections=768 nofile=1024"
 /* A dead host closes no sockets, so the server needs its own limits for each backend. */
 #define CHAT_DATABASE_TIMEOUTS "connectionTimeout=3000 socketTimeout=5000"
-#define CHAT_LETTUCE_SETTINGS                                                                      \
-    "redis_client=lettuce so_keepalive=yes tcp_keepidle=5s tcp_keepintvl=2s tcp_keepcnt=3"
+#define CHAT_LETTUCE_SETTINGS  "so_keepalive=yes tcp_keepidle=5s tcp_keepintvl=2s tcp_keepcnt=3"
 
 const char *plan_chat_client(struct plan *plan, const char *to)
 {
     return plan_component_with(plan, "client", "people", "phones-1", "to", to,
                                "op=ws connections=200 room=2 send=0.2/s timeout=10s "
-                               "retry=unlimited retry_delay=5s permessage-deflate=yes scrape=no");
+                               "retry=unlimited retry_delay=5s scrape=no");
 }
 
 /* --- The database ----------------------------------------------------------------------------- */

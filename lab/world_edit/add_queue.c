@@ -17,9 +17,8 @@ static const char *plan_queue_worker(struct plan *plan, const char *from, bool i
                            is_kind(world, chosen, KIND_BALANCER) || speaks_sql(world, chosen) ||
                            (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
     /* The settings of a design change threads=, so its workers do not get concurrency=. */
-    const char *listener = plan->is_design
-                               ? (is_kafka ? "threads=4" : "threads=4 prefetch=10")
-                               : (is_kafka ? "concurrency=6 commit=batch" : "threads=4");
+    const char *listener = plan->is_design ? (is_kafka ? "threads=4" : "threads=4 prefetch=10")
+                                           : (is_kafka ? "concurrency=6" : "threads=4");
     snprintf(settings, sizeof settings, "work=4ms %s%s%s%s", listener,
              is_kafka ? " group=mail auto-offset-reset=earliest" : "",
              can_call_chosen ? " calls=" : "",

@@ -214,42 +214,12 @@ static void set_on_all_nodes(struct plan *plan, uint32_t first, const char *key,
             plan_set(plan, name_of(plan->world, id), key, value);
 }
 
-static bool is_preset_by_stack(const struct preset *preset, uint64_t stack, unsigned parameter)
-{
-    for (; preset->choice; preset++)
-        if (preset->parameter == SERVER_STACK && preset->choice == stack &&
-            preset->sets == parameter)
-            return true;
-    return false;
-}
-
-/* `set` keeps the old stack's values wherever the new stack has none, so they are unset here. */
-static void edit_plan_stack(struct plan *plan, uint32_t server, const char *value)
-{
-    const struct kind *kind = catalog[KIND_SERVER];
-    char pairs[LIST_BYTES] = "";
-    struct text text = TEXT(pairs);
-    uint64_t stack = 0;
-    value_parse(value, UNIT_CHOICE, kind->parameters[SERVER_STACK].named, &stack,
-                &(struct error){0});
-
-    for (unsigned i = 0; i < kind->parameter_count; i++)
-        if (i != SERVER_WEBSOCKET && is_set_by_preset(plan->world, server, i) &&
-            !is_preset_by_stack(kind->presets, stack, i))
-            pair_append(&text, kind->parameters[i].name, PARAMETER_UNSET);
-    if (is_chat_server(plan->world, server))
-        pair_append(&text, "websocket", "yes");
-    plan_line(plan, "set %s stack=%s%s", name_of(plan->world, server), value, pairs);
-}
-
 static void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value)
 {
     if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0 && !plan->is_design)
         persistence_plan_disable(plan, id);
     else if (strcmp(key, PERSISTENCE_KEY) == 0)
         persistence_plan_mode_change(plan, id, value);
-    else if (strcmp(key, "stack") == 0 && !plan->is_design)
-        edit_plan_stack(plan, id, value);
     else if (is_kind(plan->world, id, KIND_RABBITMQ) && strcmp(key, "heartbeat") == 0)
         set_on_all_nodes(plan, edit_owner(plan->world, id), key, value);
     else

@@ -21,26 +21,22 @@ enum {
     USES_BUS = 256
 };
 
-/* Each setting has an effect only with its backend.  Those with a value are Spring's defaults. */
+/* Each of these settings has an effect only with its backend. */
 static const struct {
     unsigned required_uses;
-    const char *key, *value;
-} spring_defaults[] = {{USES_REDIS, "redis_client", "lettuce"},
-                       {USES_JPA, "open-in-view", "yes"},
-                       {USES_KAFKA, "max-failures", "10"},
-                       {USES_RABBITMQ, "default-requeue-rejected", "yes"},
-                       {USES_RABBITMQ, "max-failures", NULL},
-                       {USES_KAFKA | USES_RABBITMQ, "failure-backoff", NULL},
-                       {USES_REDIS, "disconnectedBehavior", NULL},
-                       {USES_REDIS, "reconnectDelay", NULL},
-                       {USES_REDIS, "tcpUserTimeout", NULL},
-                       {USES_SENTINEL, "lettuce.read-from", NULL},
-                       {USES_CLUSTER, "cluster.refresh.adaptive", NULL},
-                       {USES_CLUSTER, "cluster.refresh.period", NULL},
-                       {USES_CACHE, "cache_timeout", NULL},
-                       {USES_CALLS | USES_BUS, "calls_timeout", NULL},
-                       {USES_CALLS, "calls_op", NULL},
-                       {USES_CALLS, "calls_keys", NULL}};
+    const char *key;
+} backend_settings[] = {{USES_KAFKA | USES_RABBITMQ, "max-failures"},
+                        {USES_KAFKA | USES_RABBITMQ, "failure-backoff"},
+                        {USES_REDIS, "disconnectedBehavior"},
+                        {USES_REDIS, "reconnectDelay"},
+                        {USES_REDIS, "tcpUserTimeout"},
+                        {USES_SENTINEL, "lettuce.read-from"},
+                        {USES_CLUSTER, "cluster.refresh.adaptive"},
+                        {USES_CLUSTER, "cluster.refresh.period"},
+                        {USES_CACHE, "cache_timeout"},
+                        {USES_CALLS | USES_BUS, "calls_timeout"},
+                        {USES_CALLS, "calls_op"},
+                        {USES_CALLS, "calls_keys"}};
 
 /* A component as it will be after a plan. */
 struct planned {
@@ -166,20 +162,18 @@ static bool calls_replicated_database(const struct planned *planned)
     return false;
 }
 
-/* Returns the backends whose defaults the component should get. */
-static unsigned backends_gained(const struct planned *planned, unsigned before, unsigned after)
+/* With open-in-view, a request that reads first would send its writes to the replica too. */
+static bool needs_open_in_view_off(const struct planned *planned, unsigned before, unsigned after)
 {
     const struct plan_change *added = plan_find(planned->plan, PLAN_ADD_COMPONENT, planned->name);
-    char limit[LIST_BYTES];
-    unsigned gained = after & ~before;
-    if ((added && added->is_copy) || planned_is(planned, "stack", "node"))
-        return 0;
-    if ((gained & USES_JPA) && calls_replicated_database(planned))
-        gained &= ~(unsigned)USES_JPA;
-    planned_value(planned, "max-failures", &TEXT(limit));
-    if (*limit && strcmp(limit, "no") != 0) /* Such a listener never requeues. */
-        gained &= ~(unsigned)USES_RABBITMQ;
-    return gained;
+    bool ignored = false;
+    if (added && (added->is_copy || !planned_is(planned, "stack", "tomcat,stomp")))
+        return false;
+    if (planned_is(planned, "open-in-view", "no"))
+        return false;
+    if (added && referenced_kinds(planned, "read_from", &ignored))
+        return true;
+    return (after & ~before & USES_JPA) && calls_replicated_database(planned);
 }
 
 static void remove_pair(struct command *command, const char *key)
@@ -201,25 +195,18 @@ static void complete_line(const struct planned *planned, struct command *command
     uint32_t id = component_find(world, planned->name);
     const struct kind *kind = catalog[planned_kind(planned)];
     unsigned before = backends_used_now(world, id), after = backends_used(planned);
-    unsigned gained = backends_gained(planned, before, after);
     char pairs[LIST_BYTES] = "", value[LIST_BYTES];
     struct text added = TEXT(pairs);
-    for (size_t i = 0; i < sizeof spring_defaults / sizeof *spring_defaults; i++) {
-        const char *key = spring_defaults[i].key;
-        unsigned required_uses = spring_defaults[i].required_uses;
+    if (needs_open_in_view_off(planned, before, after))
+        pair_append(&added, "open-in-view", "no");
+    for (size_t i = 0; i < sizeof backend_settings / sizeof *backend_settings; i++) {
+        const char *key = backend_settings[i].key;
+        unsigned required_uses = backend_settings[i].required_uses;
         int index = parameter_find(kind, key);
-        if (index < 0)
+        if (index < 0 || !(before & required_uses) || (after & required_uses))
             continue;
-        bool is_written = id && parameter_is_written(world, id, (unsigned)index);
-        bool is_set_by_plan = planned_value(planned, key, &TEXT(value));
-        /* An explicit opt-out stays, so that it still applies to the next backend. */
-        bool opts_out =
-            spring_defaults[i].value && strcmp(value, kind->parameters[index].initial) == 0;
-        if ((gained & required_uses) && spring_defaults[i].value && !is_written &&
-            !is_set_by_plan) {
-            pair_append(&added, key, spring_defaults[i].value);
-        } else if ((before & required_uses) && !(after & required_uses) &&
-                   (is_written || is_set_by_plan) && !opts_out) {
+        if (planned_value(planned, key, &TEXT(value)) ||
+            parameter_is_written(world, id, (unsigned)index)) {
             remove_pair(command, key);
             pair_append(&added, key, PARAMETER_UNSET);
         }

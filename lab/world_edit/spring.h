@@ -1,12 +1,11 @@
-/* Spring Boot's defaults for the servers and workers that the sandbox's menus connect. */
+/* The Spring settings of the servers and workers that the sandbox's menus connect. */
 #ifndef LAB_WORLD_EDIT_SPRING_H
 #define LAB_WORLD_EDIT_SPRING_H
 
 #include "lab/world_edit/edit.h"
 
-/* Completes a finished plan. A server or worker gets Spring's value for each backend that it
- * gains, unless a command has set that parameter, and loses the settings of a backend that is
- * removed. */
+/* Completes a finished plan. A server turns open-in-view off if its new database has a read
+ * replica, and a server or worker loses the settings of a backend that is removed. */
 void spring_complete_plan(struct plan *plan);
 /* Turns open-in-view off in the servers of a database that is getting a read replica. */
 void spring_prepare_for_replica(struct plan *plan, uint32_t primary);

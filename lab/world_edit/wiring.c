@@ -218,7 +218,7 @@ bool is_set_by_preset(const struct world *world, uint32_t id, unsigned index)
 {
     const struct preset *preset = component_kind(world, id)->presets;
     for (; preset && preset->choice; preset++)
-        if (preset->sets == index && preset->value == setting_value(world, id, index) &&
+        if (preset->sets == index && preset->value == parameter_get_configured(world, id, index) &&
             preset->choice == setting_value(world, id, preset->parameter))
             return true;
     return false;

@@ -273,7 +273,7 @@ const struct parameter client_parameters[] = {
                        "ACK를 받지 못한 메시지를 타임아웃과 재접속 때마다 재전송합니다. 다음 "
                        "메시지는 ACK를 받을 때까지 기다립니다(op=ws)"},
     IDLE_PARAMETER_ROWS(CLIENT_HTTP_POOL),
-    [CLIENT_DEFLATE] = {"permessage-deflate", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+    [CLIENT_DEFLATE] = {"permessage-deflate", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
                         "Offers compression when opening a WebSocket, as a browser does. A server "
                         "that accepts needs much more memory per connection (op=ws, location)",
                         "브라우저처럼 WebSocket을 열 때 압축을 제안합니다. 서버가 수락하면 "

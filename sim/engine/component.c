@@ -228,6 +228,12 @@ bool parameter_is_written(const struct world *world, uint32_t id, unsigned param
     return (component_at(world, id)->written[parameter / 64] >> parameter % 64 & 1) != 0;
 }
 
+uint64_t parameter_get_configured(const struct world *world, uint32_t id, unsigned parameter)
+{
+    const uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
+    return values[parameter];
+}
+
 void parameter_mark_written(struct world *world, uint32_t id, unsigned parameter)
 {
     component_at(world, id)->written[parameter / 64] |= 1ull << parameter % 64;

@@ -209,6 +209,8 @@ struct kind {
     void (*socket)(struct world *world, uint32_t id, uint32_t connection, enum socket_event what);
     void (*changed)(struct world *world, uint32_t id, unsigned parameter); /* after a set, */
     void (*settled)(struct world *world, uint32_t id); /* and after all that its command set */
+    /* The cores or the RAM of its host have changed while its process runs. */
+    void (*host_resized)(struct world *world, uint32_t id);
     bool (*tell)(struct world *world, uint32_t id, const struct command *words, struct text *answer,
                  struct error *error); /* words: without `tell NAME` */
     /* What people ask its admin tool most: "INFO memory|ROLE"; help and completion offer it.  Those
@@ -319,6 +321,8 @@ void parameter_put(struct world *world, uint32_t id, unsigned parameter,
                    uint64_t value); /* running only, no check */
 /* Did a command give it a value, be it the default's? */
 bool parameter_is_written(const struct world *world, uint32_t id, unsigned parameter);
+/* Returns the value that the next start of the process will use. */
+uint64_t parameter_get_configured(const struct world *world, uint32_t id, unsigned parameter);
 void parameter_mark_written(struct world *world, uint32_t id, unsigned parameter);
 /* Old names too, and without regard to capitals and to what stands between words: max-threads is
  * maxThreads.  -1: there is none. */

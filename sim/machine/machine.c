@@ -70,6 +70,15 @@ static void machine_event(struct world *world, uint32_t id, const struct event *
     }
 }
 
+static void machine_notify_resized(struct world *world, uint32_t machine)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *process = component_at(world, id);
+        if (process->machine == machine && process->up && catalog[process->kind]->host_resized)
+            catalog[process->kind]->host_resized(world, id);
+    }
+}
+
 static void machine_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     const uint64_t value = parameter_get(world, id, parameter);
@@ -77,11 +86,13 @@ static void machine_changed(struct world *world, uint32_t id, unsigned parameter
     switch (parameter) {
     case MACHINE_CORES:
         cpu_set_cores(world, id, (uint32_t)value);
+        machine_notify_resized(world, id);
         break;
     case MACHINE_CPU_SPEED:
         cpu_set_speed(world, id, (uint32_t)value);
         break;
     case MACHINE_RAM:
+        machine_notify_resized(world, id);
         memory_check(world, id);
         break;
     case MACHINE_DISK:

@@ -62,11 +62,18 @@ static inline struct calls *calls_of(const struct world *world, uint32_t id)
     return (struct calls *)(void *)(pools_of(world, id) + 1);
 }
 
+#define JEDIS_TIMEOUT_NS (2 * SECOND_NS)
+
+/* Returns redis_timeout, or else `default_ns`, or else the pooled client's own default. */
 static inline uint64_t calls_redis_timeout(const struct world *world, uint32_t id,
                                            uint64_t default_ns)
 {
     const uint64_t timeout_ns = calls_of(world, id)->redis_timeout_ns;
-    return timeout_ns != 0 ? timeout_ns : default_ns;
+    if (timeout_ns != 0)
+        return timeout_ns;
+    if (default_ns != 0)
+        return default_ns;
+    return JEDIS_TIMEOUT_NS;
 }
 
 /* --- Starting a call -------------------------------------------------------------------------- */

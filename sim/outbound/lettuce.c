@@ -18,7 +18,7 @@ void lettuce_configure(struct world *world, uint32_t id, struct redis_client_par
     if (calls->lettuce == 0)
         return;
     struct lettuce *lettuce = lettuce_of(world, id);
-    lettuce->timeout_ns = timeout_ns != 0 ? timeout_ns : LETTUCE_TIMEOUT_NS;
+    lettuce->timeout_ns = timeout_ns;
     for (unsigned i = 0; i < LETTUCE_PARAMETERS; i++) {
         uint64_t value = parameter_get(world, id, first + i);
         bool applies_at_once = i == LETTUCE_DISCONNECTED_BEHAVIOR || i == LETTUCE_RECONNECT_DELAY ||

@@ -7,14 +7,15 @@
 #define LETTUCE_DAY_NS (86400 * SECOND_NS)
 
 /* clang-format off */
-/* Defines LETTUCE_PARAMETERS table entries, starting at index `first`. */
-#define LETTUCE_PARAMETER_ROWS(first) \
-    [(first) + LETTUCE_CLIENT] = {"redis_client", UNIT_CHOICE, 0, 0, "pool", "pool|lettuce", true, \
+/* Defines LETTUCE_PARAMETERS table entries, starting at index `first`. `client` is the default of
+ * redis_client. */
+#define LETTUCE_PARAMETER_ROWS(first, client) \
+    [(first) + LETTUCE_CLIENT] = {"redis_client", UNIT_CHOICE, 0, 0, client, "pool|lettuce", true, \
         "Redis client. pool sends one command at a time on each connection, like Jedis. lettuce " \
-        "is Spring Boot's default: it shares one connection, buffers commands while Redis is " \
+        "is the default of workers and the Spring stacks: it shares one connection, buffers commands while Redis is " \
         "down, and waits 60s unless redis_timeout or calls_timeout is set", \
-        "Redis 클라이언트. pool은 Jedis처럼 커넥션마다 명령을 하나씩 보냅니다. lettuce는 Spring " \
-        "Boot의 기본값으로, 커넥션 하나를 공유하고 Redis가 다운된 동안 명령을 버퍼에 보관하며 " \
+        "Redis 클라이언트. pool은 Jedis처럼 커넥션마다 명령을 하나씩 보냅니다. lettuce는 워커와 " \
+        "Spring 스택의 기본값으로, 커넥션 하나를 공유하고 Redis가 다운된 동안 명령을 버퍼에 보관하며 " \
         "redis_timeout이나 calls_timeout을 지정하지 않으면 60s를 기다립니다"}, \
     [(first) + LETTUCE_DISCONNECTED_BEHAVIOR] = {"disconnectedBehavior", UNIT_CHOICE, 0, 0, \
         "accept_commands", "accept_commands|reject_commands", true, \

@@ -102,7 +102,7 @@ static inline bool lettuce_handles_call(const struct call_target *target,
 }
 
 /* lettuce.c */
-/* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.
+/* `timeout_ns` is the command timeout of the routes' targets.
  * Changing a setting that a connection depends on replaces that connection. */
 void lettuce_configure(struct world *world, uint32_t id, struct redis_client_parameters parameters,
                        uint64_t timeout_ns);

@@ -20,5 +20,7 @@ void redis_client_configure(struct world *world, uint32_t id,
     calls->uses_redisson = calls->resends_max != 0 || read_mode != READ_MODE_MASTER ||
                            parameter_is_written(world, id, parameters.retry_attempts);
     calls->redis_timeout_ns = parameter_get(world, id, parameters.options + REDIS_OPTION_TIMEOUT);
+    if (calls_timeout_ns == 0)
+        calls_timeout_ns = LETTUCE_TIMEOUT_NS;
     lettuce_configure(world, id, parameters, calls_redis_timeout(world, id, calls_timeout_ns));
 }

@@ -31,7 +31,7 @@ struct runs {
     uint64_t fixed_delay_ns;
     event_id schedule_timer;
     /* The owner keeps these up to date.  They are the defaults of `timeout=`. */
-    uint64_t timeout_ns; /* The value of calls_timeout. */
+    uint64_t timeout_ns; /* The value of calls_timeout or its default; 0 means none. */
     /* The value of calls_timeout if it was set explicitly, and otherwise 0. */
     uint64_t sql_timeout_ns;
 };

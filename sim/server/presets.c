@@ -6,6 +6,7 @@
  * requests it takes are the defaults of the real program.
  */
 #include "sim/engine/minmax.h"
+#include "sim/server/jvm/ergonomics.h"
 #include "sim/server/server_state.h"
 
 #define ROW(stack, parameter, value)                                                               \
@@ -34,6 +35,17 @@
  */
 #define WEBFLUX_SERVICE_NS (990 * US_NS)
 
+/* A JVM without options chooses these from the size of its host. */
+#define JVM_ROWS(stack)                                                                            \
+    ROW(stack, HEAP, JVM_HEAP_AUTO), ROW(stack, INITIAL_HEAP, JVM_HEAP_AUTO),                      \
+        ROW(stack, GC, JVM_GC_AUTO)
+
+/* Spring Boot 3.5 with its usual starters, which took 8 to 10 s to start on two cores. */
+#define SPRING_ROWS(stack)                                                                         \
+    JVM_ROWS(stack), ROW(stack, STARTUP, 10 * SECOND_NS), ROW(stack, SHUTDOWN, SERVER_GRACEFUL),   \
+        ROW(stack, ACTUATOR_PORT, ACTUATOR_PORT_SHARED), ROW(stack, LETTUCE + LETTUCE_CLIENT, 1),  \
+        ROW(stack, CACHE_HANDLER, 0)
+
 const struct preset server_presets[] = {
     /* maxThreads, maxConnections and acceptCount are Tomcat's defaults: ws.tomcat.maxconnections,
      * ws.blocking.pool; keepAliveTimeout (as connectionTimeout) and maxKeepAliveRequests, too.  Its
@@ -41,6 +53,8 @@ const struct preset server_presets[] = {
      * accept: cold, 1,200 a second, ws.storm.  CPU: 13.2 us a message in a room of one and 7.0 us a
      * delivery near saturation, ws.active.fanout.  Garbage: three collections in 9 s at 96 % of
      * 1,400 MB and 1,900 messages a second, ws.cliff.chat. */
+    SPRING_ROWS(TOMCAT),
+    ROW(TOMCAT, OPEN_IN_VIEW, 1),
     ROW(TOMCAT, MODEL, SERVER_BLOCKING),
     ROW(TOMCAT, MAX_THREADS, 200),
     ROW(TOMCAT, QUEUE, UNLIMITED),
@@ -59,6 +73,7 @@ const struct preset server_presets[] = {
     /* ws.mem-per-conn.netty (4.1 MiB without a connection), loops as in ws.blocking.pool, backlog
      * and accept (cold, 2,500 a second) as in ws.storm; CPU: 8.6 and 6.6 us;
      * a request: 23.9 % of a core at 1,000 a second, ws.polling.delay. */
+    JVM_ROWS(NETTY),
     ROW(NETTY, MODEL, SERVER_EVENTLOOP),
     ROW(NETTY, LOOPS, 2),
     ROW(NETTY, QUEUE, UNLIMITED),
@@ -91,6 +106,7 @@ const struct preset server_presets[] = {
     ROW(NODE, DELIVERY_COST, 8000),
     /* ws.mem-per-conn.thread (1.6 MiB without a connection); a backlog of 50 is ServerSocket's;
      * CPU: 29 us a message at low load alone, 5.6 us a delivery. */
+    JVM_ROWS(THREAD_PER_CONNECTION),
     ROW(THREAD_PER_CONNECTION, MODEL, SERVER_BLOCKING),
     ROW(THREAD_PER_CONNECTION, CONNECTION_THREADS, 1),
     ROW(THREAD_PER_CONNECTION, QUEUE, UNLIMITED),
@@ -104,6 +120,7 @@ const struct preset server_presets[] = {
     ROW(THREAD_PER_CONNECTION, DELIVERY_COST, 5600),
     /* Spring Boot 3.5.6 on Reactor Netty: ws.webflux.  The CPU times of messages and base_memory
      * were not measured, so they are those of bare Netty, and base_heap is Tomcat's. */
+    SPRING_ROWS(WEBFLUX),
     ROW(WEBFLUX, MODEL, SERVER_EVENTLOOP),
     ROW(WEBFLUX, LOOPS, LOOPS_AUTO),
     ROW(WEBFLUX, QUEUE, UNLIMITED),
@@ -122,6 +139,8 @@ const struct preset server_presets[] = {
     /* Spring Boot 3.5.16 with STOMP and the simple broker, on Tomcat with the values above.  The
      * CPU times differed by a factor of three between two machines, so these lie between the two
      * (docs/reference/answers-measured.md).  The garbage and the pauses are those of ws.gc.chat. */
+    SPRING_ROWS(STOMP),
+    ROW(STOMP, OPEN_IN_VIEW, 1),
     ROW(STOMP, MODEL, SERVER_BLOCKING),
     ROW(STOMP, MAX_THREADS, 200),
     ROW(STOMP, QUEUE, UNLIMITED),

@@ -10,6 +10,7 @@
 #include "sim/net/protocol.h"
 #include "sim/pool/pool_parameters.h"
 #include "sim/server/app/app.h"
+#include "sim/server/jvm/ergonomics.h"
 #include "sim/server/jvm/g1.h"
 #include "sim/server/server_state.h"
 
@@ -147,6 +148,7 @@ static void server_init(struct world *world, uint32_t id)
     const char *name = component_at(world, id)->name;
     server_of(world, id)->services = stream_of(world->seed, name, "services");
     server_of(world, id)->spoiled.draws = stream_of(world->seed, name, "spoiled");
+    jvm_apply_ergonomics(world, id);
     admit_begin(world, id);
     pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
     mitigations_init(world, id, SERVER_MITIGATIONS, SERVER_RETRY, SERVER_EVENT_CURE);
@@ -184,6 +186,7 @@ static void server_start(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     const bool is_configured = app_start(world, id);
+    jvm_apply_ergonomics(world, id);
     usual_read(world, id);
     v->oom_killed = 0;
     v->accepted_before = v->accepted;
@@ -401,8 +404,17 @@ static void server_socket(struct world *world, uint32_t id, uint32_t connection,
     server_settle(world, id);
 }
 
+/* A real host is resized with a reboot, after which the JVM would choose its heap again. */
+static void server_host_resized(struct world *world, uint32_t id)
+{
+    jvm_apply_ergonomics(world, id);
+    heap_changed(world, id);
+    server_settle(world, id);
+}
+
 static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 {
+    jvm_apply_ergonomics(world, id);
     if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
         server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
     usual_read(world, id);
@@ -514,6 +526,7 @@ const struct kind server_kind = {
     .event = server_event,
     .socket = server_socket,
     .changed = server_changed,
+    .host_resized = server_host_resized,
     .tell = server_tell,
     .tells = "stub_status",
     .removed = server_removed,

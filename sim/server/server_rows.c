@@ -9,14 +9,15 @@
 #define TIB     (1ull << 40)
 
 const struct parameter server_parameters[] = {
-    [SERVER_STACK] = {"stack", UNIT_CHOICE, 0, 0, "custom",
-                      "custom|tomcat|netty|node|thread-per-connection|webflux|stomp", true,
-                      "Uses a real server's measured values as defaults for threads, loops, queue, "
-                      "connections and memory. The value stomp is Spring's STOMP messaging on "
-                      "Tomcat, and custom leaves the defaults unchanged",
-                      "실제 서버의 측정값을 스레드, 루프, 큐, 커넥션, 메모리의 기본값으로 "
-                      "사용합니다. stomp는 Tomcat에서 동작하는 Spring의 STOMP 메시징이고, "
-                      "custom이면 기본값을 바꾸지 않습니다"},
+    [SERVER_STACK] =
+        {"stack", UNIT_CHOICE, 0, 0, "custom",
+         "custom|tomcat|netty|node|thread-per-connection|webflux|stomp", true,
+         "Gives the server a real program's defaults and measured costs. tomcat, "
+         "stomp and webflux are Spring Boot 3.5 with JPA, Lettuce and HikariCP. custom "
+         "is an abstract server with the defaults of this table",
+         "실제 프로그램의 기본값과 측정한 비용을 적용합니다. tomcat, stomp, webflux는 "
+         "JPA, Lettuce, HikariCP를 쓰는 Spring Boot 3.5입니다. custom은 이 표의 "
+         "기본값을 쓰는 추상적인 서버입니다"},
     [SERVER_MODEL] = {"model", UNIT_CHOICE, 0, 0, "blocking", "blocking|eventloop", true,
                       "Concurrency model: one thread per request, or event loops",
                       "동시성 모델: 요청당 스레드 또는 이벤트 루프"},
@@ -113,16 +114,19 @@ const struct parameter server_parameters[] = {
     [SERVER_CALLS_CONNECTIONS] =
         {"calls_connections", UNIT_COUNT, 1, 100000, "8", NULL, true,
          "Connection pool size for downstream calls. Calls wait when the pool is exhausted. If "
-         "this parameter is not set, maximumPoolSize limits database calls, and a route's HTTP "
-         "calls have no limit",
+         "this parameter is not set, maximumPoolSize limits database calls, and the HTTP calls of "
+         "a route or a Spring stack have no limit",
          "다운스트림 호출용 커넥션 풀의 크기. 풀이 고갈되면 호출이 대기합니다. 지정하지 않으면 "
-         "DB에는 maximumPoolSize가 적용되고, 라우트의 HTTP 호출에는 제한이 없습니다"},
+         "DB에는 maximumPoolSize가 적용되고, 라우트나 Spring 스택의 HTTP 호출에는 제한이 "
+         "없습니다"},
     [SERVER_CALLS_TIMEOUT] =
-        {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
-         "Timeout per call, including pool wait and connection time. If it expires, the request "
-         "fails. It applies to database calls only if set explicitly",
-         "풀 대기와 연결 시간을 포함한 호출 타임아웃. 초과하면 요청이 실패합니다. DB 호출에는 이 "
-         "값을 직접 지정했을 때만 적용됩니다"},
+        {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,
+         "Timeout per call, including pool wait and connection time. By default, a database call "
+         "has none and Lettuce waits 60s. With a Spring stack, Jedis waits 2s and other calls have "
+         "none. With other stacks, these calls wait 1s",
+         "풀 대기와 연결 시간을 포함한 호출 타임아웃. default이면 DB 호출에는 타임아웃이 없고 "
+         "Lettuce는 60s를 기다립니다. Spring 스택에서 Jedis는 2s를 기다리고 나머지 호출에는 "
+         "타임아웃이 없습니다. 다른 스택에서는 이 호출들이 1s를 기다립니다"},
     [SERVER_CALLS_OPTIONAL] =
         {"calls_optional", UNIT_TEXT, 0, 0, "no", NULL, true,
          "Calls that may fail without failing the request: target names, yes for all targets, or "
@@ -179,17 +183,20 @@ const struct parameter server_parameters[] = {
                           "Netty 4.1, Node 4.2, threads 1.6 (ws.mem-per-conn)",
                           "커넥션이 없을 때의 힙 사용량. 측정값(MiB): Tomcat 16.6, Netty 4.1, Node "
                           "4.2, 스레드 1.6 (ws.mem-per-conn)"},
-    [SERVER_HEAP] = {"heap", UNIT_JVM, 1 << 20, TIB, "3GiB", NULL, true,
+    [SERVER_HEAP] = {"heap", UNIT_JVM, 1 << 20, TIB, "3GiB", "auto=0", true,
                      "Maximum heap size (-Xmx), beyond which allocations fail with "
-                     "OutOfMemoryError. A JVM defaults to a quarter of the host's memory",
-                     "최대 힙 크기(-Xmx). 부족하면 OutOfMemoryError가 발생합니다. JVM의 기본값은 "
-                     "호스트 메모리의 4분의 1입니다"},
+                     "OutOfMemoryError. The Java stacks set auto, which is a quarter of the host's "
+                     "memory",
+                     "최대 힙 크기(-Xmx). 부족하면 OutOfMemoryError가 발생합니다. Java 스택의 "
+                     "기본값인 auto는 호스트 메모리의 4분의 1입니다"},
     [SERVER_GC] =
-        {"gc", UNIT_CHOICE, 0, 0, "g1", "g1|parallel|serial|none", true,
-         "Garbage collector. Each collection pauses all threads (ws.gc.curve). The value none "
-         "disables GC",
-         "가비지 컬렉터. GC 중에는 모든 스레드가 멈춥니다(ws.gc.curve). none이면 GC를 하지 "
-         "않습니다"},
+        {"gc", UNIT_CHOICE, 0, 0, "g1", "g1|parallel|serial|none|auto", true,
+         "Garbage collector. Each collection pauses all threads (ws.gc.curve), and none disables "
+         "GC. The Java stacks set auto, which is g1 with at least 2 cores and 1,792 MiB, and "
+         "otherwise serial",
+         "가비지 컬렉터. GC 중에는 모든 스레드가 멈추며(ws.gc.curve), none이면 GC를 하지 "
+         "않습니다. Java 스택의 기본값인 auto는 코어 2개와 1,792 MiB 이상이면 g1, 그보다 작으면 "
+         "serial입니다"},
     [SERVER_ALLOC] = {"alloc", UNIT_SIZE, 0, 1000000000, "20KB", NULL, true,
                       "Short-lived heap allocation per request or message. Tomcat allocates 3 KB "
                       "per message (ws.cliff.chat). STOMP allocates 14.9 KB, and 3.35 KB for each "
@@ -221,17 +228,19 @@ const struct parameter server_parameters[] = {
                               "예약만 됩니다(ws.thread.stack)"},
     [SERVER_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
                         "Time from start, restart or power-on until the server accepts "
-                        "connections. A newly added server is ready immediately",
-                        "start, restart, power-on 뒤에 커넥션을 받기까지 걸리는 시간. 새로 추가한 "
-                        "서버는 즉시 준비됩니다"},
+                        "connections, which is 10s with a Spring stack. A newly added server is "
+                        "ready immediately",
+                        "start, restart, power-on 뒤에 커넥션을 받기까지 걸리는 시간. Spring "
+                        "스택은 10s입니다. 새로 추가한 서버는 즉시 준비됩니다"},
     [SERVER_SHUTDOWN] =
         {"shutdown", UNIT_CHOICE, 0, 0, "immediate", "immediate|graceful", true,
          "Shutdown mode. An immediate shutdown exits at once (nginx -s stop). A graceful shutdown "
-         "stops accepting connections and finishes active requests (nginx -s quit, and Spring Boot "
-         "since 3.4)",
+         "stops accepting connections and finishes active requests (nginx -s quit). The Spring "
+         "stacks set graceful",
          "stop 시 동작. immediate이면 즉시 종료합니다(nginx -s stop). graceful이면 새 커넥션을 "
          "받지 "
-         "않고 처리 중인 요청을 마친 뒤 종료합니다(nginx -s quit, Spring Boot 3.4 이상)"},
+         "않고 처리 중인 요청을 마친 뒤 종료합니다(nginx -s quit). Spring 스택의 기본값은 "
+         "graceful입니다"},
     [SERVER_SHUTDOWN_TIMEOUT] =
         {"shutdown_timeout", UNIT_DURATION, 0, YEAR_NS, "30s", NULL, true,
          "Time limit for a graceful shutdown, after which remaining requests are aborted",
@@ -303,11 +312,10 @@ const struct parameter server_parameters[] = {
     [SERVER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     [SERVER_CACHE_TIMEOUT] =
         {"cache_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,
-         "Timeout per cache command, after which a read counts as a miss. The default is "
-         "redis_timeout, then calls_timeout, or 1s if calls_timeout is a list",
-         "캐시 명령의 타임아웃. 초과한 읽기는 미스로 처리합니다. default이면 redis_timeout, "
-         "calls_timeout 순으로 "
-         "따르며, 그 값이 목록이면 1s입니다"},
+         "Timeout per cache command. The default is redis_timeout, then calls_timeout unless that "
+         "is a list, and then the Redis client's own default",
+         "캐시 명령의 타임아웃. default이면 redis_timeout, 목록이 아닌 calls_timeout, Redis "
+         "클라이언트의 기본값 순으로 따릅니다"},
     [SERVER_CACHE_BREAKER] =
         {"cache_breaker", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
          "Whether breaker=yes also gives the cache a circuit breaker. While that breaker is open, "
@@ -334,11 +342,11 @@ const struct parameter server_parameters[] = {
          "scheduled 라우트의 첫 실행 전과 각 실행이 끝난 뒤에 대기하는 시간"},
     [SERVER_OPEN_IN_VIEW] =
         {"open-in-view", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
-         "A request keeps its first database connection until it ends (OSIV). Spring Boot with JPA "
-         "turns spring.jpa.open-in-view on by default",
-         "요청이 처음 빌린 DB 커넥션을 끝날 때까지 점유합니다(OSIV). JPA를 쓰는 Spring Boot에서는 "
-         "spring.jpa.open-in-view 설정이 기본으로 켜져 있습니다"},
-    LETTUCE_PARAMETER_ROWS(SERVER_LETTUCE),
+         "A request keeps its first database connection until it ends (OSIV). tomcat and stomp "
+         "set yes, which is the default of spring.jpa.open-in-view",
+         "요청이 처음 빌린 DB 커넥션을 끝날 때까지 점유합니다(OSIV). tomcat과 stomp의 기본값은 "
+         "spring.jpa.open-in-view와 같은 yes입니다"},
+    LETTUCE_PARAMETER_ROWS(SERVER_LETTUCE, "pool"),
     [SERVER_HISTORY] = {"history", UNIT_TEXT, 0, 0, "", NULL, true,
                         "Table that stores chat messages. A row whose key is a message's id gets "
                         "the next message ID of its room",
@@ -352,11 +360,10 @@ const struct parameter server_parameters[] = {
     IDLE_PARAMETER_ROWS(SERVER_HTTP_POOL),
     [SERVER_ACTUATOR_PORT] =
         {"actuator_port", UNIT_CHOICE, 0, 0, "own", "own|shared", false,
-         "Where a monitor scrapes the server. own is a separate management.server.port. shared is "
-         "Spring Boot's default, with which a scrape waits for a thread like any request",
-         "모니터가 지표를 수집하는 포트. own은 별도의 management.server.port입니다. shared는 "
-         "Spring "
-         "Boot의 기본값으로, 수집 요청도 일반 요청처럼 스레드를 기다립니다"},
+         "Where a monitor scrapes the server. own is a separate management.server.port. The Spring "
+         "stacks set shared, with which a scrape waits for a thread like any request",
+         "모니터가 지표를 수집하는 포트. own은 별도의 management.server.port입니다. Spring 스택의 "
+         "기본값인 shared에서는 수집 요청도 일반 요청처럼 스레드를 기다립니다"},
     REDIS_OPTION_ROWS(SERVER_REDIS_OPTIONS),
     [SERVER_DEFLATE] =
         {"permessage-deflate", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
@@ -418,7 +425,7 @@ const struct parameter server_parameters[] = {
                              "채팅 메시지도 publish=로 발행합니다. no이면 HTTP 요청만 발행하고, "
                              "채팅은 bus=를 쓰거나 이 서버 안에서만 전달합니다"},
     [SERVER_HEARTBEAT] =
-        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "10s", "off=0", true,
+        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "off", "off=0", true,
          "The broker's heartbeat interval for clients that have one. off is Spring without "
          "setTaskScheduler, which disables the clients' heartbeats too (stack=stomp)",
          "heartbeat를 켠 클라이언트에 대한 브로커의 하트비트 간격. off는 setTaskScheduler가 없는 "
@@ -430,12 +437,12 @@ const struct parameter server_parameters[] = {
          "WebSocketMessageBrokerStats가 스레드 풀 상태를 로그에 남기는 간격. 첫 기록은 시작 1분 "
          "뒤입니다(stack=stomp)"},
     [SERVER_INITIAL_HEAP] =
-        {"initial_heap", UNIT_JVM, 1 << 20, TIB, "heap", "heap=max", true,
+        {"initial_heap", UNIT_JVM, 1 << 20, TIB, "heap", "heap=max|auto=0", true,
          "Initial heap size (-Xms). A smaller heap is collected more often, needs less RAM, and "
-         "grows until 40% of its space for live data is free. A JVM without -Xms starts with 1/64 "
-         "of the RAM",
+         "grows until 40% of its space for live data is free. The Java stacks set auto, which is "
+         "1/64 of the RAM",
          "초기 힙 크기(-Xms). 작게 시작한 힙은 GC가 더 잦고 RAM을 덜 쓰며, 라이브 데이터 공간의 "
-         "40%가 빌 때까지 커집니다. -Xms가 없는 JVM은 RAM의 64분의 1로 시작합니다"},
+         "40%가 빌 때까지 커집니다. Java 스택의 기본값인 auto는 RAM의 64분의 1입니다"},
     [SERVER_CONFIG_FILE] = {"config-file", UNIT_TEXT, 0, 0, "", NULL, false,
                             "Path of Spring Boot's application.yml. Each start reads it, and its "
                             "values replace the parameters",

@@ -2,6 +2,7 @@
 #include "sim/shell_tools/programs.h"
 
 #include "sim/balancer/balancer.h"
+#include "sim/server/jvm/ergonomics.h"
 #include "sim/server/app/app.h"
 #include "sim/server/server.h"
 
@@ -44,7 +45,7 @@ void shell_append_java_options(struct text *text, const struct world *world, uin
 {
     if (app_has_files(world, id))
         app_append_java_options(text, world, id);
-    else if (parameter_is_written(world, id, SERVER_HEAP))
+    else if (jvm_has_explicit_heap(world, id))
         text_printf(text, " -Xmx%" PRIu64 "m", parameter_get(world, id, SERVER_HEAP) >> 20);
 }
 

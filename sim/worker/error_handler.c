@@ -13,6 +13,8 @@
 #include "sim/kafka/producing.h"
 #include "sim/worker/worker.h"
 
+#define KAFKA_HANDLER_ATTEMPTS 10u /* DefaultErrorHandler has FixedBackOff(0, 9). */
+
 static void give_up(struct world *world, uint32_t id, uint32_t write, uint64_t attempts)
 {
     worker_of(world, id)->given_up++;
@@ -145,22 +147,23 @@ void error_retry(struct world *world, uint32_t id, uint32_t task)
     worker_proceed(world, id);
 }
 
-/* Without Spring's settings, a failed Kafka record or `calls=` is repeated by the same thread. */
-static bool retries_on_same_thread(const struct world *world, uint32_t id)
+uint64_t worker_get_max_failures(const struct world *world, uint32_t id)
 {
-    const struct worker *worker = worker_of(world, id);
-    bool has_limit = parameter_get(world, id, WORKER_MAX_FAILURES) != 0;
-    if (worker->is_kafka != 0)
-        return !has_limit || worker->reader.listeners.count == 0;
-    return !has_limit && worker->route == 0 && !parameter_is_written(world, id, WORKER_REQUEUE);
+    const uint64_t max_failures = parameter_get(world, id, WORKER_MAX_FAILURES);
+    if (max_failures != MAX_FAILURES_DEFAULT)
+        return max_failures;
+    if (worker_of(world, id)->is_kafka != 0)
+        return KAFKA_HANDLER_ATTEMPTS;
+    return 0;
 }
 
 void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
     const struct worker *worker = worker_of(world, id);
     const struct task *t = tasks_at(world, id, task);
-    uint64_t max_failures = parameter_get(world, id, WORKER_MAX_FAILURES);
-    if (retries_on_same_thread(world, id)) {
+    uint64_t max_failures = worker_get_max_failures(world, id);
+    if (worker->is_kafka != 0 && (max_failures == 0 || worker->reader.listeners.count == 0)) {
+        /* Kafka has no nack, so without an error handler the same thread repeats the record. */
         tasks_retry(world, id, task);
     } else if (count_failure(world, id, task, error) < max_failures) {
         uint64_t backoff_ns = parameter_get(world, id, WORKER_FAILURE_BACKOFF);

@@ -36,19 +36,19 @@ static void configure_call_target(struct world *world, uint32_t id)
     uint32_t to = component_find(world, name);
     /* A database that was removed keeps its pool. */
     bool sql = to == 0 ? is_same_target && target->settings.is_sql : pools_accepts_sql(world, to);
-    struct call_settings settings = {
-        .key_count = parameter_get(world, id, WORKER_CALLS_KEYS),
-        .value_bytes = sql ? 0 : VALUE_BYTES,
-        .timeout_ns = sql ? runs_of(world, id)->sql_timeout_ns : runs_of(world, id)->timeout_ns,
-        .max_connections = sql ? 0 : calls_of(world, id)->connections_max,
-        .op = ops[parameter_get(world, id, WORKER_CALLS_OP)],
-        .is_sql = sql,
-        .lookup = LOOKUP_DIRECT,
-        .optional = parameter_get(world, id, WORKER_FALLBACK) != 0};
+    struct call_settings settings = {.key_count = parameter_get(world, id, WORKER_CALLS_KEYS),
+                                     .value_bytes = sql ? 0 : VALUE_BYTES,
+                                     .timeout_ns = runs_of(world, id)->timeout_ns,
+                                     .max_connections =
+                                         sql ? 0 : calls_of(world, id)->connections_max,
+                                     .op = ops[parameter_get(world, id, WORKER_CALLS_OP)],
+                                     .is_sql = sql,
+                                     .lookup = LOOKUP_DIRECT,
+                                     .optional = parameter_get(world, id, WORKER_FALLBACK) != 0};
     struct pool_target database = {.size = 0};
     settings.uses_lettuce = lettuce_handles_target(world, id, name, LOOKUP_DIRECT,
                                                    is_same_target && target->settings.uses_lettuce);
-    if (settings.uses_lettuce && !parameter_is_written(world, id, WORKER_CALLS_TIMEOUT))
+    if (settings.uses_lettuce && settings.timeout_ns == 0)
         settings.timeout_ns = LETTUCE_TIMEOUT_NS;
     if (settings.uses_lettuce || call_names_are_redis(world, name, LOOKUP_DIRECT))
         settings.timeout_ns = calls_redis_timeout(world, id, settings.timeout_ns);
@@ -69,8 +69,7 @@ void handler_configure(struct world *world, uint32_t id)
     struct worker *worker = worker_of(world, id);
     worker->route = worker_route(world, id, WORKER_ROUTE);
     worker->runs.timeout_ns = parameter_get(world, id, WORKER_CALLS_TIMEOUT);
-    worker->runs.sql_timeout_ns =
-        parameter_is_written(world, id, WORKER_CALLS_TIMEOUT) ? worker->runs.timeout_ns : 0;
+    worker->runs.sql_timeout_ns = worker->runs.timeout_ns;
     /* Each thread can have a connection, and so can the scheduler's thread. */
     worker->calls.connections_max = worker_threads(world, id) + 1;
     const struct redis_client_parameters rows = {WORKER_LETTUCE, WORKER_REDIS_OPTIONS,

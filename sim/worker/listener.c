@@ -23,7 +23,7 @@ uint32_t listeners_target_count(const struct world *world, uint32_t id)
     /* An error handler seeks within a partition, which needs the records to be processed in order.
      */
     if (parameter_get(world, id, WORKER_CONCURRENCY) == 0 &&
-        parameter_get(world, id, WORKER_MAX_FAILURES) == 0)
+        worker_get_max_failures(world, id) == 0)
         return 0;
     return threads < partitions ? threads : partitions;
 }

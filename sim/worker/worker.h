@@ -242,6 +242,9 @@ void consumer_end_task(struct world *world, uint32_t id, uint32_t task);
 
 /* The task's handler has failed.  `error` names the outcome, which stands for an exception type. */
 void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error);
+#define MAX_FAILURES_DEFAULT 1000000001u /* This is the value of max-failures=default. */
+/* Returns the attempts that the error handler allows, or 0 if the worker has none. */
+uint64_t worker_get_max_failures(const struct world *world, uint32_t id);
 void error_retry(struct world *world, uint32_t id, uint32_t task);
 /* Ends the tasks whose dead letters have been acknowledged or have failed. */
 void dead_letters_process_results(struct world *world, uint32_t id);

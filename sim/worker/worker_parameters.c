@@ -42,7 +42,7 @@ const struct parameter worker_parameters[] = {
                       "Kafka 컨슈머 그룹. 같은 그룹의 워커는 파티션을 나눠 맡고, 그룹마다 모든 "
                       "레코드를 읽습니다. 기본값은 워커 이름입니다"},
     [WORKER_COMMIT] =
-        {"commit", UNIT_CHOICE, 0, 0, "auto", "auto|after|before|batch", true,
+        {"commit", UNIT_CHOICE, 0, 0, "batch", "auto|after|before|batch", true,
          "When to commit Kafka offsets: automatically on a poll every 5 s, after "
          "each record, before processing, or after the records of a poll (batch, Spring's default)",
          "Kafka 오프셋 커밋 시점. auto이면 5초 간격으로 poll 시점에, after이면 처리 "
@@ -86,10 +86,11 @@ const struct parameter worker_parameters[] = {
     MITIGATION_PARAMETER_ROWS(WORKER_MITIGATIONS),
     MITIGATION_RETRY_ROWS(WORKER_RETRY),
     [WORKER_CALLS_TIMEOUT] =
-        {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
-         "Timeout per call, including connection time. It applies to a database only if it is set "
-         "explicitly",
-         "연결 시간을 포함한 호출당 타임아웃. DB에는 직접 설정한 경우에만 적용됩니다"},
+        {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,
+         "Timeout per call, including connection time. By default, Lettuce waits 60s, Jedis waits "
+         "2s, and other calls have none",
+         "연결 시간을 포함한 호출 타임아웃. default이면 Lettuce는 60s, Jedis는 2s를 기다리고 "
+         "나머지 호출에는 타임아웃이 없습니다"},
     [WORKER_ROUTE] =
         {"route", UNIT_TEXT, 0, 0, "", NULL, true,
          "Route to run for each message after the work= time, in place of calls=. If the route "
@@ -106,7 +107,7 @@ const struct parameter worker_parameters[] = {
          "Delay before the first run of the scheduled route, and between the end of one run and "
          "the start of the next",
          "프로세스 시작 후, 그리고 매 실행이 끝난 후 scheduled 라우트를 실행하기까지의 대기 시간"},
-    LETTUCE_PARAMETER_ROWS(WORKER_LETTUCE),
+    LETTUCE_PARAMETER_ROWS(WORKER_LETTUCE, "lettuce"),
     [WORKER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     [WORKER_CONCURRENCY] = {"concurrency", UNIT_COUNT, 0, 100000, "no", "no=0", true,
                             "Spring listener threads, in place of threads=. Each has its own "
@@ -118,11 +119,14 @@ const struct parameter worker_parameters[] = {
          "Maximum records per Kafka poll. All of them must be processed within max-poll-interval",
          "Kafka poll 한 번에 가져오는 최대 레코드 수. max-poll-interval 안에 모두 처리해야 합니다"},
     [WORKER_MAX_FAILURES] =
-        {"max-failures", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true,
-         "Failed attempts after which a Kafka record is skipped (10 in Spring) or a RabbitMQ "
-         "message is rejected. With Kafka, threads= then acts as concurrency=",
-         "이 횟수만큼 실패하면 Kafka 레코드는 건너뛰고(Spring은 10) RabbitMQ 메시지는 거절합니다. "
-         "Kafka에서는 threads=가 concurrency=처럼 동작합니다"},
+        {"max-failures", UNIT_COUNT, 0, 1000000000, "default",
+         "no=0|unlimited=max|default=1000000001", true,
+         "Failed attempts after which a Kafka record is skipped or a RabbitMQ message is "
+         "rejected. The default is 10 for Kafka, and no for RabbitMQ. With Kafka, threads= acts as "
+         "concurrency= unless this is no",
+         "이 횟수만큼 실패하면 Kafka 레코드는 건너뛰고 RabbitMQ 메시지는 거부합니다. default이면 "
+         "Kafka는 10, RabbitMQ는 no입니다. Kafka에서는 no가 아니면 threads가 concurrency처럼 "
+         "동작합니다"},
     [WORKER_FAILURE_BACKOFF] = {"failure-backoff", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
                                 "How long the thread sleeps between the attempts of max-failures",
                                 "max-failures의 시도 사이에 스레드가 대기하는 시간"},
@@ -133,9 +137,9 @@ const struct parameter worker_parameters[] = {
          "데드 레터 토픽의 Kafka 브로커. 이 브로커의 ack를 받은 뒤에만 레코드를 건너뜁니다"},
     [WORKER_REQUEUE] = {"default-requeue-rejected", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
                         "Requeues a RabbitMQ message that fails. With no, the broker dead-letters "
-                        "or drops it. It applies to calls= only if it is set explicitly",
+                        "or drops it",
                         "실패한 RabbitMQ 메시지를 큐에 다시 넣습니다. no이면 브로커가 데드 레터로 "
-                        "보내거나 폐기합니다. calls=에는 직접 설정한 경우에만 적용됩니다"},
+                        "보내거나 폐기합니다"},
     [WORKER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW,
     IDLE_PARAMETER_ROWS(WORKER_HTTP_POOL),
     REDIS_OPTION_ROWS(WORKER_REDIS_OPTIONS),

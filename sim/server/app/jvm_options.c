@@ -5,19 +5,15 @@
 
 #include "sim/engine/ascii.h"
 #include "sim/engine/minmax.h"
-#include "sim/server/jvm/heap.h"
+#include "sim/server/jvm/ergonomics.h"
 
 #define JVM_NOT_CREATED                                                                            \
     "\nError: Could not create the Java Virtual Machine.\n"                                        \
     "Error: A fatal exception has occurred. Program will exit."
 #define JVM_INIT_ERROR "Error occurred during initialization of VM\n"
 
-#define JVM_MIB              (UINT64_C(1) << 20)
-#define JVM_ADDRESS_SPACE    (UINT64_C(1) << 47)
-#define JVM_STACK_MIN        (UINT64_C(136) * 1024)
-#define JVM_SMALL_HEAP       UINT64_C(130862280) /* The built-in MaxHeapSize of a 64-bit JVM. */
-#define JVM_SERVER_CLASS_RAM (1792 * JVM_MIB)
-#define JVM_PERCENT_ONE      10000u /* The unit of a percentage of the memory. */
+#define JVM_MIB       (UINT64_C(1) << 20)
+#define JVM_STACK_MIN (UINT64_C(136) * 1024)
 
 #include "sim/server/app/jvm_flags.def"
 
@@ -294,28 +290,11 @@ bool app_jvm_choose_collector(const struct jvm_options *options)
         return app_config_fail(config, APP_PROBLEM_JVM,
                                JVM_INIT_ERROR "Multiple garbage collectors selected");
 
-    config->settings.collector = GC_SERIAL;
-    if (config->cores >= 2 && config->ram_bytes >= JVM_SERVER_CLASS_RAM)
-        config->settings.collector = GC_G1;
+    config->settings.collector = jvm_choose_collector(config->cores, config->ram_bytes);
     for (unsigned i = 0; i < sizeof jvm_collectors / sizeof *jvm_collectors; i++)
         if (options->collectors == 1u << i)
             config->settings.collector = jvm_collectors[i].collector;
     return true;
-}
-
-static uint64_t jvm_share_of_ram(const struct jvm_options *options, uint64_t percent)
-{
-    return min_u64(options->ram_bytes, JVM_ADDRESS_SPACE) / 1024 * percent / 100 / JVM_PERCENT_ONE *
-           1024;
-}
-
-static uint64_t jvm_default_max_heap(const struct jvm_options *options)
-{
-    uint64_t bytes = max_u64(jvm_share_of_ram(options, options->max_percent), JVM_SMALL_HEAP);
-    /* MinRAMPercentage sets the maximum heap of a small host, despite its name. */
-    if (jvm_share_of_ram(options, options->min_percent) < JVM_SMALL_HEAP)
-        bytes = jvm_share_of_ram(options, options->min_percent);
-    return max_u64(bytes, options->initial_bytes);
 }
 
 /* Linux refuses a single mapping that is larger than the memory, and a collector with generations
@@ -343,10 +322,12 @@ bool app_jvm_choose_heap(struct jvm_options *options)
     struct app_config *config = options->config;
     uint64_t max_bytes = options->max_bytes, initial_bytes = options->initial_bytes;
     if (max_bytes == 0)
-        max_bytes = jvm_default_max_heap(options);
+        max_bytes =
+            max_u64(initial_bytes, jvm_choose_max_heap(options->ram_bytes, options->max_percent,
+                                                       options->min_percent));
     if (initial_bytes == 0)
-        initial_bytes = min_u64(
-            max_bytes, max_u64(8 * JVM_MIB, jvm_share_of_ram(options, options->initial_percent)));
+        initial_bytes =
+            jvm_choose_initial_heap(options->ram_bytes, options->initial_percent, max_bytes);
 
     const char *problem = NULL;
     if (initial_bytes > max_bytes)
@@ -402,9 +383,9 @@ struct jvm_options app_jvm_options_init(struct app_config *config)
 {
     return (struct jvm_options){.config = config,
                                 .ram_bytes = config->ram_bytes,
-                                .max_percent = UINT64_C(25) * JVM_PERCENT_ONE,
-                                .min_percent = UINT64_C(50) * JVM_PERCENT_ONE,
-                                .initial_percent = UINT64_C(100) * JVM_PERCENT_ONE / 64};
+                                .max_percent = JVM_MAX_RAM_PERCENT,
+                                .min_percent = JVM_MIN_RAM_PERCENT,
+                                .initial_percent = JVM_INITIAL_RAM_PERCENT};
 }
 
 bool app_jvm_options_read(struct app_config *config)

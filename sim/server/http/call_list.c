@@ -11,7 +11,7 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
-#define CALL_TIMEOUT_DEFAULT_NS  SECOND_NS
+#define CALL_TIMEOUT_DEFAULT_NS  SECOND_NS /* Spring's clients have no default. */
 #define CALL_KEYS_DEFAULT        1000u
 #define CALL_VALUE_BYTES_DEFAULT 100u
 
@@ -215,6 +215,20 @@ static bool is_optional(const char *names, const struct call_settings *call, uin
     return false;
 }
 
+static bool is_spring(const struct world *world, uint32_t id)
+{
+    return server_stack_is_spring(parameter_get(world, id, SERVER_STACK));
+}
+
+/* Returns the timeout of a call that has no default of its own, where 0 means none. */
+static uint64_t timeout_or_default(const struct world *world, uint32_t id, uint64_t timeout_ns)
+{
+    if (timeout_ns == 0 && !is_spring(world, id))
+        return CALL_TIMEOUT_DEFAULT_NS;
+    return timeout_ns;
+}
+
+/* The timeout stays 0 unless it is set, because its default depends on the client. */
 static void read_call_settings(const struct world *world, uint32_t id, const struct call_list *list,
                                uint32_t i, struct call_settings *call)
 {
@@ -223,15 +237,13 @@ static void read_call_settings(const struct world *world, uint32_t id, const str
     call->value_bytes = value_for(world, id, SERVER_CALLS_VALUE, list, i, CALL_VALUE_BYTES_DEFAULT);
     call->max_connections =
         (uint32_t)value_for(world, id, SERVER_CALLS_CONNECTIONS, list, i, CALL_CONNECTIONS_DEFAULT);
-    call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, CALL_TIMEOUT_DEFAULT_NS);
+    call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, 0);
     call->optional = is_optional(parameter_text(world, id, SERVER_CALLS_OPTIONAL), call, i) ||
                      (!call->at_start && parameter_get(world, id, SERVER_FALLBACK) != 0);
     if (call->at_start && i >= list->listed_count)
         call->op = CALL_OP_GET;
     if (!call->is_sql)
         return;
-    if (!parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
-        call->timeout_ns = 0;
     if (!parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS) ||
         (parameter_is_written(world, id, SERVER_POOL + POOL_MAXIMUM_SIZE) &&
          server_of(world, id)->sized_by_calls == 0))
@@ -263,12 +275,14 @@ static void configure_database_pools(struct world *world, uint32_t id, const str
     pools_use(world, id, targets, count);
 }
 
-static void choose_redis_client(const struct world *world, uint32_t id, const char *names,
-                                bool used_lettuce, struct call_settings *call)
+static void choose_client(const struct world *world, uint32_t id, const char *names,
+                          bool used_lettuce, struct call_settings *call)
 {
     call->uses_lettuce = lettuce_handles_target(world, id, names, call->lookup, used_lettuce);
-    if (call->uses_lettuce && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
+    if (call->uses_lettuce && call->timeout_ns == 0)
         call->timeout_ns = LETTUCE_TIMEOUT_NS;
+    if (!call->is_sql)
+        call->timeout_ns = timeout_or_default(world, id, call->timeout_ns);
     if (call->uses_lettuce || call_names_are_redis(world, names, call->lookup))
         call->timeout_ns = calls_redis_timeout(world, id, call->timeout_ns);
 }
@@ -283,12 +297,12 @@ static void configure_auxiliary_target(struct world *world, uint32_t id,
     read_call_settings(world, id, list, CALLS_MOST, &call);
     text_add(&TEXT(call.name), names);
     call.lookup = (uint8_t)call_lookup_of(world, names, call.lookup);
-    choose_redis_client(world, id, names, server_target(world, id, pool)->settings.uses_lettuce,
-                        &call);
+    choose_client(world, id, names, server_target(world, id, pool)->settings.uses_lettuce, &call);
     if (pool == POOL_CACHE && parameter_get(world, id, SERVER_CACHE_TIMEOUT) != 0)
         call.timeout_ns = parameter_get(world, id, SERVER_CACHE_TIMEOUT);
     if (pool == POOL_BUS) {
-        if (bus_is_topic(world, names) && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
+        if (bus_is_topic(world, names) &&
+            value_for(world, id, SERVER_CALLS_TIMEOUT, list, CALLS_MOST, 0) == 0)
             call.timeout_ns = parameter_get(world, id, SERVER_MAX_BLOCK) * MS_NS;
         if (call.lookup == LOOKUP_CLUSTER) /* Any node accepts a PUBLISH. */
             call.lookup = LOOKUP_DIRECT;
@@ -324,7 +338,13 @@ static void configure_call_targets(struct world *world, uint32_t id, struct call
         if (call->name[0] == 0)
             text_add(&TEXT(call->name), via);
         const char *names = call->lookup != LOOKUP_DIRECT ? via : call->name;
-        choose_redis_client(world, id, names, previous.uses_lettuce, call);
+        choose_client(world, id, names, previous.uses_lettuce, call);
+        /* RestTemplate opens as many connections as it has callers. */
+        const unsigned kind = kind_named(world, call->name);
+        if (is_spring(world, id) && (kind == KIND_SERVER || kind == KIND_BALANCER) &&
+            !call_names_are_redis(world, names, call->lookup) &&
+            !parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS))
+            call->max_connections = UINT32_MAX;
         call_target_set(world, id, i + 1, names, call);
     }
 }
@@ -366,10 +386,8 @@ void calls_read(struct world *world, uint32_t id)
         mark_cached_calls(&list);
     const struct redis_client_parameters parameters = {SERVER_LETTUCE, SERVER_REDIS_OPTIONS,
                                                        SERVER_SO_KEEPALIVE, SERVER_RETRY_ATTEMPTS};
-    redis_client_configure(world, id, parameters,
-                           parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
-                               ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
-                               : 0);
+    const uint64_t timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0);
+    redis_client_configure(world, id, parameters, timeout_ns);
     configure_auxiliary_target(world, id, &list, POOL_BUS, bus_names(world, id));
     configure_auxiliary_target(world, id, &list, POOL_SESSIONS, sessions_redis_name(world, id));
     configure_auxiliary_target(world, id, &list, POOL_CACHE, cache);
@@ -383,10 +401,8 @@ void calls_read(struct world *world, uint32_t id)
                                              ? shared->max_connections
                                              : UINT32_MAX;
     call_configure_idle_eviction(world, id, SERVER_HTTP_POOL);
-    server->runs.timeout_ns =
-        value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, CALL_TIMEOUT_DEFAULT_NS);
-    server->runs.sql_timeout_ns =
-        parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? server->runs.timeout_ns : 0;
+    server->runs.timeout_ns = timeout_or_default(world, id, timeout_ns);
+    server->runs.sql_timeout_ns = timeout_ns;
     server_update_scheduler(world, id);
 }
 

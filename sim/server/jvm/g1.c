@@ -32,17 +32,7 @@ static uint64_t g1_take_percent(uint64_t bytes, uint64_t percent)
     return bytes * percent / 100;
 }
 
-/* The default of `heap` is only a generous bound. A JVM without -Xmx gets a quarter of the RAM. */
-static uint64_t g1_get_max_young_bytes(const struct world *world, uint32_t server, uint64_t size)
-{
-    const uint32_t host = component_at(world, server)->machine;
-    if (!parameter_is_written(world, server, SERVER_HEAP) && server_of(world, server)->app == 0)
-        size = min_u64(size, parameter_get(world, host, MACHINE_RAM) / 4);
-    return g1_take_percent(size, G1_MAX_YOUNG_PERCENT);
-}
-
-uint64_t g1_size_eden(const struct world *world, uint32_t server, uint64_t size, uint64_t used,
-                      uint32_t survival_permille)
+uint64_t g1_size_eden(uint64_t size, uint64_t used, uint32_t survival_permille)
 {
     const uint64_t free_bytes = gc_subtract(size, used);
     const uint64_t available = gc_subtract(free_bytes, g1_take_percent(size, G1_RESERVE_PERCENT));
@@ -51,7 +41,7 @@ uint64_t g1_size_eden(const struct world *world, uint32_t server, uint64_t size,
 
     const uint64_t min_bytes = min_u64(g1_take_percent(size, G1_MIN_YOUNG_PERCENT),
                                        g1_take_percent(free_bytes, G1_MAX_EDEN_PERCENT_OF_FREE));
-    return min_u64(max_u64(wanted, min_bytes), g1_get_max_young_bytes(world, server, size));
+    return min_u64(max_u64(wanted, min_bytes), g1_take_percent(size, G1_MAX_YOUNG_PERCENT));
 }
 
 uint64_t g1_size_survivors(uint64_t eden_bytes)

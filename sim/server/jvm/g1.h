@@ -21,8 +21,7 @@ enum collection_kind g1_choose_collection(const struct world *world, uint32_t se
                                           const struct heap *heap);
 /* Returns the bytes that may be allocated in a committed heap of `size`, of which `used` are
  * occupied. Of each 1,000 new bytes, `survival_permille` are expected to survive. */
-uint64_t g1_size_eden(const struct world *world, uint32_t server, uint64_t size, uint64_t used,
-                      uint32_t survival_permille);
+uint64_t g1_size_eden(uint64_t size, uint64_t used, uint32_t survival_permille);
 /* Returns the capacity of the survivor regions for an eden of this size. */
 uint64_t g1_size_survivors(uint64_t eden_bytes);
 /* Advances the cycle once a collection has moved its survivors. */

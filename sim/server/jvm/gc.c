@@ -180,7 +180,7 @@ uint64_t gc_room(const struct world *world, uint32_t id, const struct heap *heap
     if (collector == GC_NONE)
         return free;
     if (collector == GC_G1)
-        return g1_size_eden(world, id, size, heap->used, heap->survival_permille);
+        return g1_size_eden(size, heap->used, heap->survival_permille);
     return generations_room(heap, collector, &spaces);
 }
 
@@ -190,7 +190,7 @@ uint64_t gc_steady_state_bytes(const struct world *world, uint32_t id, const str
     const uint64_t size = heap->size, live = heap_live(heap);
     if (collector != GC_G1)
         return min_u64(size, live + gc_spaces(collector, size).eden);
-    const uint64_t before_collection = live + g1_size_eden(world, id, size, live, 0);
+    const uint64_t before_collection = live + g1_size_eden(size, live, 0);
     return min_u64(size, max_u64(before_collection, live * 100 / (100 - HEAP_MIN_FREE_PERCENT)));
 }
 

@@ -3,6 +3,7 @@
 
 #include "lab/output/price/price.h"
 #include "sim/machine/machine.h"
+#include "sim/server/jvm/ergonomics.h"
 #include "sim/server/server.h"
 
 static void add_listed_host(struct brief_hosts *hosts, const struct component *host)
@@ -22,7 +23,7 @@ static void design_inspect_host(const struct world *world, uint32_t host,
         if (!component_is_process(world, id) || process->machine != host)
             continue;
         is_used = true;
-        if (process->kind != KIND_SERVER || !parameter_is_written(world, id, SERVER_HEAP))
+        if (process->kind != KIND_SERVER || !jvm_has_explicit_heap(world, id))
             continue;
         const uint64_t heap = parameter_get(world, id, SERVER_HEAP);
         total_heap += heap;

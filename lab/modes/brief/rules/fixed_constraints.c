@@ -209,35 +209,6 @@ static bool compare_worlds(const struct world_comparison *comparison, bool seede
            has_trial_targets(comparison) && design_check_performance(comparison);
 }
 
-/* Designs that were saved before permessage-deflate existed do not mention it, so their clients
- * inherit the brief's setting instead of being rejected. */
-static bool design_inherit_compression(struct design *design, const struct brief *brief,
-                                       const struct world *given,
-                                       const struct message_writer *writer)
-{
-    for (uint32_t client = 0; (client = component_next(given, client, KIND_CLIENT)) != 0;) {
-        const char *name = name_of(given, client);
-        unsigned deflate_parameter =
-            (unsigned)parameter_find(component_kind(given, client), "permessage-deflate");
-        uint32_t id = component_find(design->world, name);
-        if (!parameter_get(given, client, deflate_parameter) || !id ||
-            component_at(design->world, id)->kind != KIND_CLIENT ||
-            parameter_is_written(design->world, id, deflate_parameter))
-            continue;
-        size_t bytes = strlen(design->script) + NAME_BYTES + sizeof "set  permessage-deflate=yes";
-        char *script = xcalloc(bytes, 1);
-        snprintf(script, bytes, "%sset %s permessage-deflate=yes", design->script, name);
-        uint32_t ignored_line = design->ignored_line;
-        design_close(design);
-        bool is_open = design_open(design, brief, script, false, writer);
-        design->ignored_line = ignored_line;
-        free(script);
-        if (!is_open)
-            return false;
-    }
-    return true;
-}
-
 bool design_validate(struct design *design, const struct brief *brief, const char *text,
                      const struct message_writer *writer)
 {
@@ -249,7 +220,6 @@ bool design_validate(struct design *design, const struct brief *brief, const cha
     bool admitted =
         design_open(&given, brief, brief->world, true, &world_writer) &&
         design_open(design, brief, text, false, writer) &&
-        design_inherit_compression(design, brief, given.world, writer) &&
         compare_worlds(&(struct world_comparison){brief, given.world, design->world, writer},
                        design->has_seed);
     design->seed = admitted ? given.world->seed : 0;

@@ -129,20 +129,28 @@ static void cluster_client_import(struct compose *compose, const struct compose_
 
 /* --- databases --- */
 
+static bool has_open_in_view(const struct component_settings *settings)
+{
+    const char *stack = variables_find(&settings->values, "stack");
+    return stack && import_has(stack, "tomcat|stomp") &&
+           !variables_find(&settings->values, "open-in-view");
+}
+
 /* Spring Boot registers the interceptor only in a servlet application with JPA. */
 static void open_in_view_import(struct compose *compose, const struct compose_service *service,
                                 struct component_settings *settings)
 {
-    const char *key = "spring.jpa.open-in-view",
-               *stack = variables_find(&settings->values, "stack");
+    const char *key = "spring.jpa.open-in-view";
     const struct property *property = properties_find(&service->spring->properties, key);
-    if (!stack || !import_has(stack, "tomcat|stomp") ||
-        !spring_depends_on(service, "data-jpa|data.jpa") ||
+    if (!has_open_in_view(settings))
+        return;
+    if (!spring_depends_on(service, "data-jpa|data.jpa") ||
         !spring_depends_on(service, SPRING_SERVLET_STARTERS "|starter-websocket|data-rest") ||
         property_contains(service, key, "false") ||
-        property_contains(service, "spring.main.web-application-type", "none|reactive"))
+        property_contains(service, "spring.main.web-application-type", "none|reactive")) {
+        component_settings_try(settings, "open-in-view", "no");
         return;
-    component_settings_try(settings, "open-in-view", "yes");
+    }
     import_fact(compose->import, "open-in-view", NULL,
                 property ? property->source : service->source,
                 property ? "%s: true"
@@ -155,9 +163,14 @@ static void open_in_view_import(struct compose *compose, const struct compose_se
 void spring_client_import(struct compose *compose, const struct compose_service *service,
                           struct component_settings *settings, int backend_index)
 {
-    if (backend_index < 0 || !service->spring)
+    if (backend_index < 0)
         return;
     const struct compose_service *backend = &compose->services[backend_index];
+    if (!service->spring) {
+        if (service->is_worker && backend->type == PART_STORE)
+            component_settings_try(settings, "redis_client", "pool");
+        return;
+    }
     if (compose_is_sql(backend))
         open_in_view_import(compose, service, settings);
     if (backend->type != PART_STORE)
@@ -167,9 +180,10 @@ void spring_client_import(struct compose *compose, const struct compose_service 
         !service->is_worker && compose_uses_discovery(compose, service, (uint32_t)backend_index);
     if (uses_redisson(service) && has_topology)
         redisson_read_mode_import(compose, service, settings);
-    if (uses_redisson(service) || spring_uses_jedis(service))
+    if (uses_redisson(service) || spring_uses_jedis(service)) {
+        component_settings_try(settings, "redis_client", "pool");
         return;
-    component_settings_try(settings, "redis_client", "lettuce");
+    }
     lettuce_import_keepalive(compose, service, settings);
     if (has_topology)
         (backend->cluster ? cluster_client_import
@@ -182,9 +196,12 @@ void spring_calls_import(struct compose *compose, const struct compose_service *
                          struct component_settings *settings, uint32_t *backend_indexes,
                          uint32_t count)
 {
-    for (uint32_t i = 0; i < count; i++)
+    bool has_database = false;
+    for (uint32_t i = 0; i < count; i++) {
         spring_client_import(compose, service, settings, (int)backend_indexes[i]);
-    if (!variables_find(&settings->values, "open-in-view"))
+        has_database |= compose_is_sql(&compose->services[backend_indexes[i]]);
+    }
+    if (!service->spring || !has_database || !has_open_in_view(settings))
         return;
     bool has_queried = false;
     for (uint32_t i = 0, redis_count = 0; i < count; i++) {
@@ -212,15 +229,13 @@ void spring_calls_import(struct compose *compose, const struct compose_service *
 /* --- listeners --- */
 
 static void kafka_listener_import(struct compose *compose, const struct compose_service *service,
-                                  struct component_settings *settings, bool has_calls)
+                                  struct component_settings *settings)
 {
     /* A listener with a manual mode normally acknowledges each record after it has processed it. */
-    component_settings_try(
-        settings, "commit",
-        property_contains(service, KAFKA "consumer.enable-auto-commit", "true")  ? "auto"
-        : property_contains(service, KAFKA "listener.ack-mode", "record|manual") ? "after"
-                                                                                 : "batch");
-    component_settings_try(settings, "concurrency", "1");
+    if (property_contains(service, KAFKA "consumer.enable-auto-commit", "true"))
+        component_settings_try(settings, "commit", "auto");
+    else if (property_contains(service, KAFKA "listener.ack-mode", "record|manual"))
+        component_settings_try(settings, "commit", "after");
     property_apply(compose, service, settings, KAFKA "listener.concurrency", "concurrency");
     property_apply(compose, service, settings,
                    KAFKA "consumer.properties.max.poll.records " KAFKA
@@ -230,8 +245,6 @@ static void kafka_listener_import(struct compose *compose, const struct compose_
                    KAFKA "consumer.properties.max.poll.interval.ms " KAFKA
                          "consumer.max-poll-interval " KAFKA "properties.max.poll.interval.ms",
                    "max-poll-interval");
-    if (has_calls)
-        component_settings_try(settings, "max-failures", "10");
 }
 
 /* Spring Boot 3 counts three attempts, and Spring Boot 4 counts three retries after the first. */
@@ -273,7 +286,6 @@ static void rabbit_listener_import(struct compose *compose, const struct compose
         property_apply(compose, service, settings, RABBIT_PREFIX "retry.initial-interval",
                        "failure-backoff");
     } else if (has_calls) {
-        component_settings_try(settings, "default-requeue-rejected", "yes");
         property_apply(compose, service, settings, RABBIT_PREFIX "default-requeue-rejected",
                        "default-requeue-rejected");
     }
@@ -291,7 +303,7 @@ void spring_broker_import(struct compose *compose, const struct compose_service 
                        KAFKA "producer.properties.max.block.ms " KAFKA "properties.max.block.ms",
                        "max.block.ms");
     else if (is_kafka)
-        kafka_listener_import(compose, service, settings, has_calls);
+        kafka_listener_import(compose, service, settings);
     else if (settings->kind == KIND_WORKER)
         rabbit_listener_import(compose, service, settings, has_calls);
 }

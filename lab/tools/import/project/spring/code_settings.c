@@ -175,7 +175,7 @@ static void code_setting_apply(const struct compose_service *service,
             code_setting_apply_number(service, settings, call);
         break;
     case SETTING_LETTUCE_WORD:
-        if (variables_find(&settings->values, "redis_client") &&
+        if (!variables_find(&settings->values, "redis_client") &&
             component_settings_try(settings, setting->parameter, setting->name))
             import_fact(service->import, setting->parameter, NULL, call->source, "%s",
                         setting->name);

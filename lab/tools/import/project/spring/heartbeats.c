@@ -101,6 +101,7 @@ static void heartbeats_apply_values(const struct compose_service *service,
     if (expected_ms != 0)
         value_add_exact(&TEXT_CLEARED(value), expected_ms * MS_NS, UNIT_DURATION, NULL);
     if (!is_known || !component_settings_try(settings, "heartbeat", value)) {
+        component_settings_try(settings, "heartbeat", SPRING_HEARTBEAT);
         code_setting_note_unread(service, settings, source, "setHeartbeatValue", "heartbeat");
         return;
     }
@@ -117,11 +118,10 @@ static void heartbeats_apply_values(const struct compose_service *service,
             value, service->name);
 }
 
-static void heartbeats_turn_off(const struct compose_service *service,
-                                struct component_settings *settings, struct source_line values)
+static void heartbeats_explain_absence(const struct compose_service *service,
+                                       struct source_line values)
 {
     uint64_t sent_ms = 0, expected_ms = 0;
-    component_settings_try(settings, "heartbeat", "off");
     heartbeats_find_interval(service, FEATURE_HEARTBEAT_SENT, &sent_ms);
     heartbeats_find_interval(service, FEATURE_HEARTBEAT_EXPECTED, &expected_ms);
 
@@ -147,16 +147,15 @@ void heartbeats_import(const struct compose_service *service, struct component_s
     const struct source_line scheduler = spring_feature(service, FEATURE_BROKER_SCHEDULER);
     const struct source_line values = spring_feature(service, FEATURE_HEARTBEAT_SENT);
     if (spring_feature(service, FEATURE_BROKER_RELAY).file) {
-        char value[48];
-        server_defaults_append(&TEXT_CLEARED(value), "stomp", "heartbeat");
+        component_settings_try(settings, "heartbeat", SPRING_HEARTBEAT);
         import_assume_setting(service->import, "heartbeat",
                               TR("heartbeat=%s: %s relays heartbeats to an external broker, whose "
                                  "interval was not read.",
                                  "heartbeat=%s: %s 앱은 하트비트를 외부 브로커로 전달하며, 그 "
                                  "브로커의 주기는 읽지 않았습니다."),
-                              value, service->name);
+                              SPRING_HEARTBEAT, service->name);
     } else if (!scheduler.file) {
-        heartbeats_turn_off(service, settings, values);
+        heartbeats_explain_absence(service, values);
     } else if (values.file) {
         heartbeats_apply_values(service, settings, values);
     } else {

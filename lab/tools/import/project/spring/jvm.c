@@ -235,23 +235,22 @@ static void heap_write(const struct compose *compose, const struct compose_servi
     if (heap < MIB || heap > MIB * MIB)
         return;
 
-    /* Without a limit, the JVM's default depends on a host that the files do not describe. */
-    const bool is_heap_known = options->sets_max_heap ||
-                               compose_memory_limit(compose, service) != 0 ||
-                               initial > server_defaults_get(NULL, "heap");
+    /* Without a limit, a Spring stack chooses the heap from the size of its host. */
+    const bool is_heap_known =
+        options->sets_max_heap || compose_memory_limit(compose, service) != 0 || !service->spring;
     if (is_heap_known) {
         plan_write_setting(compose->import->world, "heap", heap, UNIT_SIZE);
     } else if (spring_chat_is_enabled(service)) {
         char value[48];
-        server_defaults_append(&TEXT_CLEARED(value), NULL, "heap");
+        value_add_exact(&TEXT_CLEARED(value), heap, UNIT_SIZE, NULL);
         import_assume_setting(compose->import, "heap",
-                              TR("heap=%s: the files set no heap size and no memory limit. A real "
-                                 "JVM then takes a quarter of its host's memory.",
-                                 "heap=%s: 파일에 힙 크기와 메모리 한도가 없습니다. 이 경우 실제 "
-                                 "JVM은 호스트 메모리의 4분의 1을 사용합니다."),
+                              TR("heap=%s: the files set no heap size and no memory limit, so the "
+                                 "JVM takes a quarter of the memory of the model's host.",
+                                 "heap=%s: 파일에 힙 크기와 메모리 한도가 없으므로 JVM은 모델 "
+                                 "호스트 메모리의 4분의 1을 사용합니다."),
                               value);
     }
-    if (options->sets_initial_heap || (is_heap_known && initial >= MIB))
+    if (options->sets_initial_heap || (!service->spring && is_heap_known && initial >= MIB))
         plan_write_setting(compose->import->world, "initial_heap", initial, UNIT_SIZE);
 }
 
@@ -271,7 +270,7 @@ static void collector_write(const struct compose *compose, const struct compose_
     char name[16];
     value_add_exact(&TEXT_CLEARED(name), collector, UNIT_CHOICE,
                     kind->parameters[parameter_find(kind, "gc")].named);
-    if (collector != server_defaults_get(NULL, "gc"))
+    if (options->collectors != 0 || collector != server_defaults_get(NULL, "gc"))
         fprintf(compose->import->world, " gc=%s", name);
 }
 

@@ -139,10 +139,14 @@ static void shutdown_default_apply(struct compose *compose, const struct compose
                                    struct component_settings *settings)
 {
     const struct spring *spring = service->spring;
-    if (spring->version < 304 || service->is_worker ||
-        variables_find(&settings->values, "shutdown"))
+    if (service->is_worker || variables_find(&settings->values, "shutdown"))
         return;
-    component_settings_try(settings, "shutdown", "graceful");
+    if (spring->version != 0 && spring->version < 304) {
+        component_settings_try(settings, "shutdown", "immediate");
+        return;
+    }
+    if (spring->version == 0)
+        return;
     import_fact(compose->import, "shutdown", NULL,
                 (struct source_line){spring->version_file, spring->version_line},
                 TR("the shutdown is graceful by default since Spring Boot 3.4",
