@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import TypeVar
 
-from workspace import Process, Workspace, expect
+from workspace import Process, Workspace, expect, expect_match
 
 # No interface leads out of the namespaces, so these addresses never reach a real network.
 SUBNET = "192.0.2"
@@ -67,7 +67,10 @@ class Host(Namespace):
         self.ip("link set lo up", f"address add {self.address}/24 dev eth0", "link set eth0 up")
 
     def start(self, *command: object) -> Process:
-        process = self.workspace.start(*self.wrapper, *command)
+        return self.adopt(self.workspace.start(*self.wrapper, *command))
+
+    def adopt(self, process: Process) -> Process:
+        """Makes a power cut end a process that was started with `wrapper`."""
         self._processes.append(process)
         return process
 
@@ -91,6 +94,13 @@ class Host(Namespace):
         """As after a boot, the host has only its own address, and runs no program."""
         self.ip("address flush dev eth0", f"address add {self.address}/24 dev eth0")
         self.network.ip(f"link set {self.switch_port} master switch")
+
+    def reboot(self) -> "Host":
+        """Returns a host with the same addresses. Unlike after restore_power(), its kernel has none of the former connections."""
+        host = Host(self.network, self.address)
+        hardware_address = expect_match(r"link/ether (\S+)", self.run("ip", "link", "show", "eth0"))[1]
+        host.ip(f"link set eth0 address {hardware_address}")
+        return host
 
 
 class Disk(Namespace):
