@@ -47,13 +47,21 @@ install_tradeoff_programs() {
     install_advice_programs
 }
 
+# The hosts of tests/real_servers/defaults.
+install_host_programs() {
+    # shellcheck disable=SC2086
+    install_packages python3 iproute2 procps mount hostname openssh-client $JAVA_PACKAGES
+    unpack_with_libraries openssh-server nginx haproxy
+    unpack_packages nginx-common
+    install_mysql
+    install_redis
+}
+
 # The hosts of tests/real_servers/drills.
 install_drill_programs() {
-    # shellcheck disable=SC2086
-    install_packages python3 iproute2 procps mount e2fsprogs hostname openssh-client redis-tools curl netcat-openbsd $JAVA_PACKAGES
-    unpack_with_libraries openssh-server nginx
-    unpack_packages redis-server redis-sentinel nginx-common
-    install_mysql
+    install_host_programs
+    install_packages e2fsprogs curl netcat-openbsd
+    unpack_packages redis-server redis-sentinel
     # Debian 12 has Redis 7.0.
     fetch_conda_packages redis8 'redis-server>=8,<9' ||
         echo "Redis 8 is not available (it needs micromamba, mamba or conda), so the checklists run only on Debian's Redis." >&2
