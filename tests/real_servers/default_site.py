@@ -28,7 +28,6 @@ INSERT INTO shop.product VALUES {rows};
 CREATE USER shop IDENTIFIED BY 'shop';
 GRANT ALL ON shop.* TO shop;
 """.format(rows=", ".join(f"({number})" for number in range(1000)))
-HOST_CORES = 2
 PROXY_PORT = 80
 WARM_UP_REQUESTS = 100
 # Linux trusts an ARP entry for a random time between 15 and 45 s. These are the draws near the median.
@@ -51,11 +50,9 @@ def draw_typical_arp_lifetime(host: Host) -> None:
 
 class PlainNginxHost(NginxHost):
     def serve(self, upstreams: list[str]) -> None:
-        # `auto` would count the cores of this machine instead of the host's.
-        config = (SERVERS / "debian/etc/nginx/nginx.conf").read_text().replace("worker_processes auto", f"worker_processes {HOST_CORES}")
         servers = "".join(f"server {upstream}; " for upstream in upstreams)
         site = f"upstream shop {{ {servers}}}\nserver {{ listen {PROXY_PORT}; location / {{ proxy_pass http://shop; }} }}\n"
-        self.write_files({"etc/nginx/nginx.conf": config, "etc/nginx/sites-available/default": site})
+        self.write_files({"etc/nginx/sites-available/default": site})
         self.shell("systemctl start nginx")
 
 

@@ -21,10 +21,11 @@ MIN_OUTAGE_S = 0.4
 DOWN_AFTER_S = 3
 SPRING_PROPERTIES = {"calls_timeout": "timeout", "redis_timeout": "timeout", "lettuce.read-from": "lettuce.read-from",
                      "cluster.refresh.period": "lettuce.cluster.refresh.period"}
-# These are the lab's defaults, which a script leaves out.
-BALANCER_DEFAULTS = {"inter": "2s", "fall": "3", "rise": "2", "retries": "3", "redispatch": "yes", "timeout_connect": "1s",
-                     "timeout_server": "0s", "httpchk": "/", "advert_int": "1s", "on_marked_down": "none", "policy": "roundrobin",
-                     "timeout_check": "0s"}
+# The lines of haproxy.cfg for each setting of a script. HAProxy keeps its own default for any that the script leaves out.
+HAPROXY_LINES = {"policy": "balance {}", "timeout_connect": "timeout connect {}", "timeout_check": "timeout check {}",
+                 "timeout_server": "timeout server {}", "retries": "retries {}", "redispatch": "option redispatch 1",
+                 "httpchk": "option httpchk GET {}", "inter": "default-server inter {}", "fall": "default-server fall {}",
+                 "rise": "default-server rise {}", "on_marked_down": "default-server on-marked-down {}"}
 CLIENT_DEFAULTS = {"connections": "50", "timeout": "1s", "start": "0s"}
 # The successes of the run's last seconds give its final throughput.
 THROUGHPUT_WINDOW_S = 3
@@ -128,7 +129,8 @@ class Deployment:
 
     def _start_server(self, server: Component) -> None:
         settings = server.settings
-        expect_equal(settings.get("redis_client"), "lettuce", f"the Redis client of {server.name}")
+        default_client = "lettuce" if settings.get("stack") == "tomcat" else "pool"
+        expect_equal(settings.get("redis_client", default_client), "lettuce", f"the Redis client of {server.name}")
         redis = {key: settings[name] for name, key in SPRING_PROPERTIES.items() if settings.get(name, "none") != "none"}
         if self.is_cluster:
             redis["cluster.nodes"] = ",".join(f"{self.addresses[name]}:{REDIS_PORT}" for name in settings["via"].split(","))
@@ -149,23 +151,20 @@ class Deployment:
         self._wait_for_http(server.name)
 
     def _start_haproxy(self, balancer: Component) -> None:
-        settings = BALANCER_DEFAULTS | balancer.settings
-        shutdown = "on-marked-down shutdown-sessions" if settings["on_marked_down"] != "none" else ""
+        settings = {name: value for name, value in balancer.settings.items() if value not in ("no", "none")}
+        # The `defaults` section has the timeouts of Debian's file.
         config = f"""global
             nbthread 1
             maxconn 2000
-        listen chat
-            bind :{HTTP_PORT}
+        defaults
             mode http
-            balance {settings['policy']}
-            timeout connect {settings['timeout_connect']}
-            timeout check {settings['timeout_check']}
-            timeout server {settings['timeout_server']}
-            retries {settings['retries']}
-            {'option redispatch 1' if settings['redispatch'] == 'yes' else ''}
-            option httpchk GET {settings['httpchk']}
-            default-server check inter {settings['inter']} fall {settings['fall']} rise {settings['rise']} {shutdown}\n"""
-        config += "".join(f"server {name} {self.addresses[name]}:{HTTP_PORT}\n" for name in settings["to"].split(","))
+            timeout connect 5s
+            timeout client 50s
+            timeout server 50s
+        listen chat
+            bind :{HTTP_PORT}\n"""
+        config += "".join(f"{line.format(settings[name])}\n" for name, line in HAPROXY_LINES.items() if name in settings)
+        config += "".join(f"server {name} {self.addresses[name]}:{HTTP_PORT} check\n" for name in settings["to"].split(","))
         self._start(balancer, "haproxy", "-db", "-f", self.workspace.write(f"{balancer.name}.cfg", config))
         self._wait_for_http(balancer.name)
 
@@ -177,7 +176,7 @@ class Deployment:
                 interface eth0
                 virtual_router_id 1
                 priority {priority}
-                advert_int {quantity((BALANCER_DEFAULTS | active.settings)['advert_int']):g}
+                advert_int {quantity(active.settings.get('advert_int', '1s')):g}
                 virtual_ipaddress {{
                     {self.addresses[active.name]}/24
                 }}

@@ -28,10 +28,10 @@ def parse_seconds(duration: str) -> float:
     return float(duration.removesuffix("s"))
 
 
-def make_handshake(address: str) -> str:
-    """Returns Chromium's handshake without compression, which only costs the app memory."""
+def make_handshake(address: str, offer_compression: bool = True) -> str:
+    """Returns Chromium's handshake."""
     text = re.sub(r"127\.0\.0\.1:\d+", address, RECORDED_HANDSHAKE.read_text().replace("/chat", "/ws"))
-    return "".join(f"{line}\r\n" for line in text.strip().splitlines() if "permessage-deflate" not in line) + "\r\n"
+    return "".join(f"{line}\r\n" for line in text.strip().splitlines() if offer_compression or "permessage-deflate" not in line) + "\r\n"
 
 
 class EventLoop:

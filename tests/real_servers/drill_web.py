@@ -8,14 +8,14 @@ from collections.abc import Callable
 
 from drill_replay import LONG_TIMEOUT_S, MARGIN_S, PROBE_S, Inconclusive, Record, System, expect_near, parse_settings, read_world
 from drill_users import Client, EventLoop, parse_seconds
-from drill_web_hosts import AppHost, NginxHost, WebHost
+from drill_web_hosts import HOST_CORES, AppHost, NginxHost, WebHost
 from frame_delay import FrameDelay
 from hosts import Host, Network
 from workspace import Failure, Workspace, expect, expect_equal
 
 WEB_DRILLS = ("upgrade", "spare", "reuse")
 # These describe Debian's package, so the real nginx needs no setting for them.
-DEBIAN_NGINX = ["program=nginx", "check=no", "worker_connections=768", "nofile=1024"]
+DEBIAN_NGINX = {"program": "nginx", "check": "no", "worker_connections": "768", "nofile": "1024"}
 # Requests in progress take a few of nginx's connections and files.
 CONNECTION_TOLERANCE = 5
 FAILURE_TOLERANCE = 0.2
@@ -59,8 +59,11 @@ class WebSystem(System):
                     self.apps[name].configure(parse_settings(settings))
                     if ["stop", name] not in setup:
                         self.apps[name].shell("app.service start")
-                case ["add", "balancer", "nginx", "on", host, _, *settings] if settings == DEBIAN_NGINX:
-                    self.hosts[host] = self.nginx = NginxHost(network, host, addresses)
+                case ["add", "balancer", "nginx", "on", host, _, *settings]:
+                    nginx = parse_settings(settings)
+                    workers = int(nginx.pop("worker_processes", HOST_CORES))
+                    expect(nginx.items() <= DEBIAN_NGINX.items(), f"Debian's nginx does not have the settings {nginx}")
+                    self.hosts[host] = self.nginx = NginxHost(network, host, addresses, workers)
                 case ["file", host, path, *lines]:
                     self.hosts[host].write_files({path: "\n".join([*lines, ""])})
                 case ["tell", "nginx", "reload"]:

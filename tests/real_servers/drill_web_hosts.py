@@ -6,11 +6,13 @@ from pathlib import Path
 
 from drill_hosts import DrillHost
 from drill_users import parse_seconds
+from hosts import Network
 from pasted_java import compile_java, libraries, read_app
 from spring_programs import QUICK_START, TOMCAT_JARS
 from workspace import SERVERS, TIMEOUT_S, Workspace, expect
 
 APP_PORT = 8080
+HOST_CORES = 2
 JARS = rf"{TOMCAT_JARS}|spring-boot-actuator(-autoconfigure)?|jackson-(core|databind|annotations)"
 PROPERTIES = {"port": "server.port", "shutdown": "server.shutdown", "keepalive_timeout": "server.tomcat.keep-alive-timeout"}
 DELAYS = ("startup", "external")
@@ -40,14 +42,18 @@ class WebHost(DrillHost):
 
 
 class NginxHost(WebHost):
-    """It has Debian's nginx.conf, but with one worker."""
+    """It has Debian's nginx.conf. `workers` replaces `auto`, which would count the cores of this machine instead of the host's."""
 
     users = ("www-data",)
+
+    def __init__(self, network: Network, name: str, addresses: dict[str, str], workers: int = HOST_CORES) -> None:
+        self._workers = workers
+        super().__init__(network, name, addresses)
 
     def install(self) -> None:
         config = self.root / "etc/nginx"
         shutil.copytree(SERVERS / "debian/etc/nginx", config)
-        (config / "nginx.conf").write_text((config / "nginx.conf").read_text().replace("worker_processes auto", "worker_processes 1"))
+        (config / "nginx.conf").write_text((config / "nginx.conf").read_text().replace("worker_processes auto", f"worker_processes {self._workers}"))
         (config / "sites-enabled/default").symlink_to("../sites-available/default")
         for folder in "var/log/nginx", "var/lib/nginx":
             (self.root / folder).mkdir(parents=True)

@@ -167,9 +167,7 @@ class Talkers(Users):
         self._large_text = make_large_text() if fills_buffers and settings.get("long_chat") == "yes" else ""
         self._filling = asyncio.Semaphore(MAX_FILLING_USERS)
         self._random = random.Random(first)
-        self._handshake = make_handshake(address)
-        if settings.get("permessage-deflate") == "yes":
-            self._handshake = self._handshake.removesuffix("\r\n") + "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits\r\n\r\n"
+        self._handshake = make_handshake(address, settings.get("permessage-deflate") != "no")
 
     async def _fill_buffers(self, connection: StompConnection, user: int) -> None:
         """Large messages to the user's own topic stand for hours of chat."""

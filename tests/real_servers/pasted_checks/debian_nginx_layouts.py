@@ -47,7 +47,8 @@ class WebSite:
         for app in self.apps:
             self.deploy(app)
 
-        self.nginx = NginxHost(network, "web-1", ADDRESSES)
+        # Each worker counts its own failures, so only a single one makes the checks' counts exact.
+        self.nginx = NginxHost(network, "web-1", ADDRESSES, workers=1)
         self.reader = NginxReader(self.nginx)
 
     def deploy(self, app: AppHost, *properties: str) -> None:

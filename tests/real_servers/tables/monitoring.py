@@ -25,7 +25,7 @@ class MonitoredChat:
         rules = [option for option in answer.options if option != "basic"]
         sources = {code for rule in rules for code in code_of(answer.steps(rule), "java")}
         self.app = start_monitored_chat(workspace, compile_monitored_chat(workspace, *sources), answer.steps())
-        self.users = StompUsers(workspace, self.app.port, 1, offer_compression=False)
+        self.users = StompUsers(workspace, self.app.port, 1)
         self.users.connect(SESSIONS)
         self.users.pump(WARM_UP_MESSAGES, "save")
 

@@ -80,8 +80,15 @@ class MissedMessagesTest {
 
             assertThat(broken.ids()).containsExactly(51L);
             assertThat(fixed.ids()).isEqualTo(upTo(51));
+            // As above, the sender pauses until Lettuce has reconnected.
+            String fault = """
+                at 5s restart hub after 5s
+                at 10s set sender send=0/s
+                at 15s set sender send=10/s
+                at 17s restart receiver
+                at 20s set sender send=0/s
+                """;
             // The lab also counts the copies for the sender's own phone.
-            String fault = "at 5s restart hub after 5s\nat 15s restart receiver\nat 20s set sender send=0/s\n";
             compare("Redis down for 50 messages, highest ID: never shown", 51 - broken.ids().size(),
                 lab(fault).metric("sender.missed") / 2, 2);
             compare("Redis down for 50 messages, gap detection: never shown", 51 - fixed.ids().size(),

@@ -70,6 +70,7 @@ public final class App {
 
     public App web(WebApplicationType type) {
         builder.web(type);
+        // No test measures a shutdown, and a graceful one would wait for the requests that a test leaves hanging.
         return set("server.address", Server.HOST).set("server.port", 0).set("server.shutdown", "immediate");
     }
 
