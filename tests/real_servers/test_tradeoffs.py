@@ -7,7 +7,7 @@ sys.dont_write_bytecode = True
 
 from cell_script import Script
 from deployment import downtime_s
-from tradeoff_table import DOWN, Measured, Verdict, find_mismatches, judge_column
+from tradeoff_table import DOWN, Measured, find_mismatches
 
 
 def mismatches(lab: list[float], real: list[float], **rules: object) -> list[str]:
@@ -44,22 +44,6 @@ class Agreement(unittest.TestCase):
 
     def test_an_empty_column_fails(self) -> None:
         self.assertEqual(mismatches([], []), ["no cell was compared"])
-
-
-class KnownMiss(unittest.TestCase):
-    def judge(self, real: list[float], *known_misses: str) -> Verdict:
-        return judge_column(mismatches([100, 130], real), Measured("column", {}, known_misses=known_misses))
-
-    def test_only_a_declared_miss_is_expected(self) -> None:
-        self.assertEqual(self.judge([100, 100]), Verdict.FAILED)
-        self.assertEqual(self.judge([100, 100], "b is above a only in the lab"), Verdict.KNOWN_MISS)
-
-    def test_another_mismatch_still_fails(self) -> None:
-        self.assertEqual(self.judge([200, 100], "b is above a only in the lab"), Verdict.FAILED)
-
-    def test_a_miss_that_no_longer_occurs_fails(self) -> None:
-        self.assertEqual(self.judge([100, 130]), Verdict.PASSED)
-        self.assertEqual(self.judge([100, 130], "b is above a only in the lab"), Verdict.FAILED)
 
 
 class Measurement(unittest.TestCase):

@@ -22,7 +22,6 @@ LAB_UNITS = {"s": 1e9, "ms": 1e6, "KB": 1e3, "MB": 1e6, "MiB": 2**20}
 
 class Verdict(Enum):
     PASSED = "ok"
-    KNOWN_MISS = "XFAIL"
     FAILED = "FAILED"
 
 
@@ -92,8 +91,6 @@ class Measured:
     ranked: bool = True
     # The lab's and the real verdict or bottleneck of each option, which must be the same.
     findings: dict[str, tuple[str, str]] = field(default_factory=dict)
-    # These mismatches are documented errors of the model. Any other one fails, and so does a run that has none of them.
-    known_misses: tuple[str, ...] = ()
 
 
 def lab_figures(table: Table, measured: Measured) -> dict[str, float]:
@@ -130,14 +127,6 @@ def find_mismatches(lab: dict[str, float], measured: Measured) -> list[str]:
         if max(in_lab, in_real) > 1 and min(in_lab, in_real) < 0.5:
             mismatches.append(f"{first} is above {second} only {'in the lab' if in_lab > in_real else 'on the real programs'}")
     return mismatches
-
-
-def judge_column(mismatches: list[str], measured: Measured) -> Verdict:
-    if not mismatches and not measured.known_misses:
-        return Verdict.PASSED
-    if mismatches and set(mismatches) <= set(measured.known_misses):
-        return Verdict.KNOWN_MISS
-    return Verdict.FAILED
 
 
 Measure = Callable[[Workspace, Table], list[Measured]]
