@@ -101,6 +101,7 @@ uint32_t bus_open(struct world *world, uint32_t id, uint32_t to)
 void bus_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     const struct server *server = server_of(world, id);
+    subscription_start_lettuce_timer(world, id); /* The client can be set after the bus. */
     if (parameter == SERVER_BUS || parameter == SERVER_PUBLISH)
         call_target_reconnect(world, id, server_target_index(POOL_BUS));
     if (parameter == SERVER_BUS || parameter == SERVER_SUBSCRIBE)

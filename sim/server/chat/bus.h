@@ -98,6 +98,8 @@ void subscription_established(struct world *world, uint32_t id, uint32_t bus);
 bool subscription_is_down(const struct world *world, uint32_t id);
 /* Called when the server starts listening or a parameter changes. */
 void subscription_begin(struct world *world, uint32_t id);
+/* Puts the subscription and the publishes on one reconnect timer, if both use Lettuce. */
+void subscription_start_lettuce_timer(struct world *world, uint32_t id);
 void subscription_due(struct world *world, uint32_t id); /* Handles the subscription's timer. */
 /* Resubscribes at the master, unless it is already connected there. */
 void subscription_follow_master(struct world *world, uint32_t id, uint32_t master);

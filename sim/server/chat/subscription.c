@@ -43,6 +43,13 @@ static bool subscribes_with_lettuce(const struct world *world, uint32_t id)
                                   false);
 }
 
+void subscription_start_lettuce_timer(struct world *world, uint32_t id)
+{
+    if (subscription_of(world, id)->state != SUBSCRIPTION_NONE &&
+        subscribes_with_lettuce(world, id))
+        lettuce_start_timer(world, id);
+}
+
 static uint64_t subscription_connect_timeout(const struct world *world, uint32_t id)
 {
     const uint64_t timeout_ns = server_target(world, id, POOL_BUS)->settings.timeout_ns;
@@ -99,8 +106,7 @@ static void subscription_connect(struct world *world, uint32_t id)
     struct subscription *subscription = subscription_of(world, id);
     subscription->state = SUBSCRIPTION_CONNECTING;
     subscription_set_timer(world, id, subscription_connect_timeout(world, id));
-    if (subscribes_with_lettuce(world, id))
-        lettuce_start_timer(world, id);
+    subscription_start_lettuce_timer(world, id);
     if (call_is_exchange(world, component_named(world, connecting.to, 0)))
         exchange_open(world, &connecting, CALL_EXCHANGE, true, &subscription->link);
     else
