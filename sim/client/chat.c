@@ -93,7 +93,7 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     }
     tcp_ask_socket(world, m->socket);
     uint32_t host = seat_host(world, id), seat = seat_number(world, id, number);
-    struct ws_room room = seat_room(world, host, seat);
+    struct ws_room room = deliveries_trim_room(world, host, seat_room(world, host, seat));
     if (host == id)
         ask_room(world, c, room);
     struct ws_who who = member_who(world, id, number);

@@ -176,11 +176,18 @@ static void member_retry(struct world *world, uint32_t id, uint32_t number)
                 mitigation_retry_delay(world, id, &client_of(world, id)->jitter, tries));
 }
 
+static void member_record_arrival(struct world *world, uint32_t id, uint32_t number)
+{
+    if (!client_of(world, id)->crowd.is_location)
+        deliveries_record_arrival(world, seat_host(world, id), seat_number(world, id, number));
+}
+
 void member_lost(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
     const struct member *m = member_at(world, c, number);
     if (m->state == MEMBER_CONNECTING) {
+        member_record_arrival(world, id, number);
         c->connect_failures++;
         trace(world, id, TRACE_CONNECT_FAILED, m->to, 0);
     } else if (m->state == MEMBER_OPEN) {
@@ -216,6 +223,7 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     struct member *m = member_at(world, c, number);
     connecting_remove(world, c, number);
     member_set_state(&c->crowd, m, MEMBER_OPEN);
+    member_record_arrival(world, id, number);
     m->tries = 0;
     c->connected++;
     c->connects++;
@@ -369,6 +377,9 @@ static void crowd_count_changed(struct world *world, uint32_t id)
         struct member *m = member_at(world, c, number);
         if (c->crowd.is_location)
             location_forget(world, id, number);
+        else
+            deliveries_record_departure(world, seat_host(world, id),
+                                        seat_number(world, id, number));
         if (m->state == MEMBER_OPEN && !c->crowd.is_location) {
             chat_leave(world, id, number);
             member_go_offline(world, id, number);

@@ -18,7 +18,9 @@ static const char *const delivery_cause_labels[MISSED_CAUSES][2] = {
     [MISSED_BEHIND] = {"the bus disconnected the server as a slow subscriber",
                        "수신이 느린 서버를 버스가 차단"},
     [MISSED_RETURNED] = {"the route returned without broadcasting the message",
-                         "라우트가 메시지를 브로드캐스트하지 않고 종료"}};
+                         "라우트가 메시지를 브로드캐스트하지 않고 종료"},
+    [MISSED_TOO_LARGE] = {"the message exceeded the server's max_message",
+                          "메시지가 서버의 max_message를 초과"}};
 
 static void deliveries_append_detail(struct text *text, uint64_t count, const char *label)
 {

@@ -71,7 +71,7 @@ static void count_missed_deliveries(struct world *world, ref id)
         if ((bits[i / 64] >> i % 64 & 1) != 0)
             continue;
         if (client != 0 &&
-            record->room.first + i > component_kind(world, client)->count_members(world, client)) {
+            !deliveries_is_recipient(world, client, record->room.first + i, record->sent_ns)) {
             record->withdrawn++;
             continue;
         }

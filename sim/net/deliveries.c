@@ -45,6 +45,54 @@ struct delivery_sums *deliveries_edit(struct world *world, uint32_t client_key)
     return client == 0 ? NULL : sums_need(world, client);
 }
 
+static uint64_t *arrival_find(const struct world *world, uint32_t host, uint32_t member)
+{
+    const struct delivery_sums *sums = sums_at(world, host);
+    if (sums == NULL || member > sums->arrivals.count)
+        return NULL;
+    return vector_at(&world->region, &sums->arrivals, member - 1);
+}
+
+static bool has_arrived(const struct world *world, uint32_t host, uint32_t member, uint64_t time_ns)
+{
+    const uint64_t *arrival = arrival_find(world, host, member);
+    return arrival != NULL && *arrival != 0 && *arrival - 1 <= time_ns;
+}
+
+void deliveries_record_arrival(struct world *world, uint32_t host, uint32_t member)
+{
+    assert(member != 0);
+    struct delivery_sums *sums = sums_need(world, host);
+    if (sums == NULL ||
+        !vector_reach(&world->region, &sums->arrivals, member - 1, sizeof(uint64_t)))
+        return; /* The region is full, so the simulation stops. */
+
+    uint64_t *arrival = arrival_find(world, host, member);
+    if (*arrival == 0)
+        *arrival = 1 + world->now_ns;
+}
+
+void deliveries_record_departure(struct world *world, uint32_t host, uint32_t member)
+{
+    uint64_t *arrival = arrival_find(world, host, member);
+    if (arrival != NULL)
+        *arrival = 0;
+}
+
+bool deliveries_is_recipient(const struct world *world, uint32_t host, uint32_t member,
+                             uint64_t sent_ns)
+{
+    return has_arrived(world, host, member, sent_ns) &&
+           member <= component_kind(world, host)->count_members(world, host);
+}
+
+struct ws_room deliveries_trim_room(const struct world *world, uint32_t host, struct ws_room room)
+{
+    while (room.count > 1 && !has_arrived(world, host, room.first + room.count - 1, world->now_ns))
+        room.count--;
+    return room;
+}
+
 void deliveries_sent(struct world *world, uint32_t client, uint64_t expected)
 {
     struct delivery_sums *sums = sums_need(world, client);
@@ -113,8 +161,10 @@ void deliveries_lost(struct world *world, const struct message *message)
 void deliveries_forget(struct world *world, uint32_t client)
 {
     struct delivery_sums *sums = sums_at(world, client);
-    if (sums != NULL)
-        *sums = (struct delivery_sums){0};
+    if (sums == NULL)
+        return;
+    vector_clear(&world->region, &sums->arrivals);
+    *sums = (struct delivery_sums){0};
 }
 
 void deliveries_find(const struct world *world, delivery_found *found, void *user)

@@ -5,6 +5,8 @@
  * Only counts are kept, since there are tens of thousands of deliveries a second; the trace says
  * each of them.  messages x room = delivered + missed + under way, always: deliveries_check counts
  * what is under way from the messages themselves.
+ *
+ * A user becomes a recipient when its first attempt to connect ends, whether or not it succeeds.
  */
 #ifndef SIM_NET_DELIVERIES_H
 #define SIM_NET_DELIVERIES_H
@@ -25,14 +27,15 @@ enum missed {
     MISSED_BUS,       /* no bus took it */
     MISSED_BEHIND,    /* the bus cut its server off, which read too slowly */
     MISSED_RETURNED,  /* The route ended with `return NAME`, so it was only acknowledged. */
+    MISSED_TOO_LARGE, /* It exceeded the server's max_message. */
     MISSED_CAUSES,
-    /* The recipient has left for good, so the delivery is no longer expected, and is no miss. */
+    /* The user had not arrived yet or has left for good, so the delivery is no miss. */
     MISSED_WITHDRAWN = MISSED_CAUSES
 };
 
 struct delivery_sums {
     uint64_t expected;  /* messages x room, without the next */
-    uint64_t withdrawn; /* Their recipients left for good before they arrived. */
+    uint64_t withdrawn; /* These ended as MISSED_WITHDRAWN. */
     uint64_t delivered;
     uint64_t missed[MISSED_CAUSES];
     uint64_t posted;        /* under way by a bus: sim/net/bus_message.h */
@@ -44,6 +47,7 @@ struct delivery_sums {
     /* Why and when a server's call for one of the messages last failed. */
     struct failure_cause failure;
     uint64_t failure_ns;
+    struct vector arrivals; /* For each member of the client's rooms, 1 + its arrival time, or 0. */
 };
 
 /* Of a client's messages; all zero when it never sent one. */
@@ -58,6 +62,16 @@ static inline uint64_t deliveries_completed(const struct delivery_sums *sums)
 }
 /* Returns NULL if the client was removed or the region is full. */
 struct delivery_sums *deliveries_edit(struct world *world, uint32_t client_key);
+
+/* In these four, `host` is the client that numbers the rooms, and `member` counts from 1. A member
+ * keeps its first arrival time across restarts of its client, until it leaves for good. */
+void deliveries_record_arrival(struct world *world, uint32_t host, uint32_t member);
+void deliveries_record_departure(struct world *world, uint32_t host, uint32_t member);
+/* Returns whether a message that was sent at `sent_ns` is owed to the member. */
+bool deliveries_is_recipient(const struct world *world, uint32_t host, uint32_t member,
+                             uint64_t sent_ns);
+/* Returns the room without the members at its end who have not arrived yet. */
+struct ws_room deliveries_trim_room(const struct world *world, uint32_t host, struct ws_room room);
 
 /* A client sent a message that `expected` should get. */
 void deliveries_sent(struct world *world, uint32_t client, uint64_t expected);

@@ -50,7 +50,7 @@ const struct preset server_presets[] = {
     /* maxThreads, maxConnections and acceptCount are Tomcat's defaults: ws.tomcat.maxconnections,
      * ws.blocking.pool; keepAliveTimeout (as connectionTimeout) and maxKeepAliveRequests, too.  Its
      * executor's queue has no end.  Heap: ws.mem-per-conn.tomcat (16.6 MiB without a connection).
-     * accept: cold, 1,200 a second, ws.storm.  CPU: 13.2 us a message in a room of one and 7.0 us a
+     * accept: ws.tomcat.overload.  CPU: 13.2 us a message in a room of one and 7.0 us a
      * delivery near saturation, ws.active.fanout.  Garbage: three collections in 9 s at 96 % of
      * 1,400 MB and 1,900 messages a second, ws.cliff.chat. */
     SPRING_ROWS(TOMCAT),
@@ -62,8 +62,9 @@ const struct preset server_presets[] = {
     ROW(TOMCAT, ACCEPT_COUNT, 100),
     ROW(TOMCAT, KEEPALIVE_TIMEOUT, 60 * SECOND_NS),
     ROW(TOMCAT, KEEPALIVE_REQUESTS, 100),
-    ROW(TOMCAT, ACCEPT_COST, 800 * US_NS),
+    ROW(TOMCAT, ACCEPT_COST, 30 * US_NS),
     ROW(TOMCAT, CONN_MEMORY, TOMCAT_WEBSOCKET_BYTES),
+    ROW(TOMCAT, MAX_MESSAGE, 8192), /* TRUTH ws.max-message */
     ROW(TOMCAT, DEFLATE, 1),
     ROW(TOMCAT, BASE_HEAP, 17406362),
     ROW(TOMCAT, ALLOC, 3000),
@@ -84,6 +85,7 @@ const struct preset server_presets[] = {
     ROW(NETTY, DEFLATE, 0),
     ROW(NETTY, ACCEPT_COST, 400 * US_NS),
     ROW(NETTY, CONN_MEMORY, 2468),
+    ROW(NETTY, MAX_MESSAGE, 65536), /* maxFramePayloadLength */
     ROW(NETTY, BASE_HEAP, 4299162),
     ROW(NETTY, BASE_MEMORY, 122 * MIB),
     ROW(NETTY, SERVICE, NETTY_SERVICE_NS),
@@ -99,6 +101,7 @@ const struct preset server_presets[] = {
     ROW(NODE, KEEPALIVE_TIMEOUT, 5 * SECOND_NS),
     ROW(NODE, KEEPALIVE_REQUESTS, UNLIMITED),
     ROW(NODE, CONN_MEMORY, 2995),
+    ROW(NODE, MAX_MESSAGE, 100 * MIB), /* maxPayload of ws */
     ROW(NODE, DEFLATE, 0),
     ROW(NODE, BASE_HEAP, 4404019),
     ROW(NODE, BASE_MEMORY, 56 * MIB),
@@ -131,6 +134,7 @@ const struct preset server_presets[] = {
     ROW(WEBFLUX, DEFLATE, 0),
     ROW(WEBFLUX, ACCEPT_COST, 400 * US_NS),
     ROW(WEBFLUX, CONN_MEMORY, 8500),
+    ROW(WEBFLUX, MAX_MESSAGE, 65536), /* maxFramePayloadLength */
     ROW(WEBFLUX, BASE_HEAP, 17406362),
     ROW(WEBFLUX, BASE_MEMORY, 122 * MIB),
     ROW(WEBFLUX, SERVICE, WEBFLUX_SERVICE_NS),
@@ -148,9 +152,12 @@ const struct preset server_presets[] = {
     ROW(STOMP, ACCEPT_COUNT, 100),
     ROW(STOMP, KEEPALIVE_TIMEOUT, 60 * SECOND_NS),
     ROW(STOMP, KEEPALIVE_REQUESTS, 100),
-    ROW(STOMP, ACCEPT_COST, 800 * US_NS),
+    ROW(STOMP, ACCEPT_COST, 30 * US_NS),
     ROW(STOMP, WEBSOCKET, 1),
     ROW(STOMP, CONN_MEMORY, STOMP_WEBSOCKET_BYTES),
+    /* Spring enlarges Tomcat's buffer to this. Its own limit of 64 KiB applies only to a client
+     * that splits its frames, which stompjs does not by default (TRUTH ws.max-message). */
+    ROW(STOMP, MAX_MESSAGE, 16640),
     ROW(STOMP, DEFLATE, 1),
     ROW(STOMP, BASE_HEAP, 24 * MIB),
     ROW(STOMP, ALLOC, STOMP_MESSAGE_GARBAGE_BYTES),

@@ -144,6 +144,11 @@ static bool receive_transmission(struct world *world, struct history_transmissio
         reader != NULL && (transmission.id == 0 || reader_add(world, reader, transmission.id));
     if (index >= message->recipients) /* The member joined the room after the message was sent. */
         return false;
+    /* A newcomer who fetches older messages recovers nothing, because it missed nothing. */
+    const uint32_t host = ws_client_of(world, history_room_at(world, message->room)->host_key);
+    if (source != HISTORY_LIVE && host != 0 &&
+        !deliveries_is_recipient(world, host, user, message->sent_ns))
+        return false;
     const enum receipt before = receipt_get(world, message, index);
     struct delivery_sums ignored = {0}, *sums = deliveries_edit(world, message->sender_key);
     sums = sums != NULL ? sums : &ignored;

@@ -5,6 +5,7 @@
 #include "lab/tools/limit/worker.h"
 #include "sim/client/client.h"
 #include "sim/engine/minmax.h"
+#include "sim/server/server.h"
 
 #define CHECK_NS   (100 * MS_NS)
 #define STALL_NS   (5 * SECOND_NS)
@@ -13,6 +14,8 @@
 /* One thread accepts all connections. The users take only this share of its time, because those
  * who overflow its backlog would time out and look like a limit. */
 #define MAX_ACCEPTOR_PERCENT 80
+/* Tomcat's backlog of 100 also overflows when the handshakes saturate the CPU. */
+#define MAX_TOMCAT_CONNECTS_PER_S 1000
 
 /* Each user repeats its messages at a fixed interval, so one interval shows every burst. Where that
  * takes too many deliveries, a sample measures the cost of a message, and bursts are estimated. */
@@ -255,6 +258,8 @@ static void limit_connect_rate(struct capacity_trial *trial)
     if (!accept_ns)
         return;
     uint64_t max_rate = RATE_PERIOD / accept_ns / 100 * MAX_ACCEPTOR_PERCENT;
+    if (server_stack_is_tomcat(parameter_get(world, trial->server, SERVER_STACK)))
+        max_rate = min_u64(max_rate, RATE_PERIOD / SECOND_NS * MAX_TOMCAT_CONNECTS_PER_S);
     if (parameter_get(world, trial->client, CLIENT_CONNECT_RATE) > max_rate)
         set_client_parameter(trial, CLIENT_CONNECT_RATE, max_rate);
 }

@@ -260,7 +260,7 @@ static void reader_missing(struct world *world, uint32_t id, uint32_t job)
         world, post != NULL ? post->audience : audience_at(world, v, j->audience)->client);
     const uint32_t member = j->room.first + j->at;
     enum missed why = MISSED_AWAY;
-    if (client != 0 && member > component_kind(world, client)->count_members(world, client))
+    if (client != 0 && !deliveries_is_recipient(world, client, member, j->sent_ns))
         why = MISSED_WITHDRAWN;
     else if (client != 0 && component_kind(world, client)->is_connected(world, client, member))
         why = MISSED_ELSEWHERE;

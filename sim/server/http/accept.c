@@ -49,6 +49,22 @@ static bool is_below_limits(struct world *world, uint32_t id)
     return false;
 }
 
+static void accept_open_channel(struct world *world, uint32_t id)
+{
+    struct server *v = server_of(world, id);
+    uint32_t channel = v->accepting;
+    struct channel *s = channel_at(world, v, channel);
+    v->accepting = 0;
+    if (quic_is(s->socket))
+        s->flags = (uint16_t)(s->flags | CHANNEL_STREAMS);
+    else
+        s->tls = (uint16_t)parameter_get(world, id, SERVER_TLS);
+    s->state = s->tls != TLS_NO ? CHANNEL_SECURING : CHANNEL_OPEN;
+    if (s->tls != TLS_NO)
+        channel_grow_heap(world, id, s, s->heap_bytes); /* This adds the buffers of TLS. */
+    channel_job_over(world, id, channel);
+}
+
 COLD bool accept_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
@@ -84,22 +100,19 @@ COLD bool accept_settle(struct world *world, uint32_t id)
     trace(world, id, TRACE_ACCEPTED, socket_peer(world, socket, id), 0);
     uint64_t cost_ns = parameter_get(world, id, SERVER_ACCEPT_COST);
     if (cost_ns == 0)
-        accept_done(world, id);
+        accept_open_channel(world, id);
     else
         cpu_run_charged(world, id, cost_ns, SERVER_EVENT_ACCEPTED, (struct payload){0});
     return true;
 }
 
+/* The acceptor is a thread of its own, which keeps its core until the backlog is empty. If the new
+ * connection's worker took that core, the acceptor would wait behind all workers after each accept,
+ * and an overloaded server would never fill its threads (TRUTH ws.tomcat.overload). */
 COLD void accept_done(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    uint32_t channel = v->accepting;
-    struct channel *s = channel_at(world, v, channel);
-    v->accepting = 0;
-    if (quic_is(s->socket))
-        s->flags = (uint16_t)(s->flags | CHANNEL_STREAMS);
-    else
-        s->tls = (uint16_t)parameter_get(world, id, SERVER_TLS);
-    s->state = s->tls != TLS_NO ? CHANNEL_SECURING : CHANNEL_OPEN;
-    channel_job_over(world, id, channel);
+    const struct server *v = server_of(world, id);
+    accept_open_channel(world, id);
+    if (v->may_accept && !server_stands(world, id) && v->heap.due == 0 && v->heap.out == 0)
+        accept_settle(world, id);
 }

@@ -13,6 +13,7 @@
 #define TOMCAT_HTTP1_IDLE_NS (60 * SECOND_NS)
 #define TOMCAT_HTTP2_IDLE_NS (20 * SECOND_NS) /* Http2Protocol's keepAliveTimeout */
 #define TOMCAT_POLL_NS       SECOND_NS        /* selectorTimeout and timeoutInterval */
+#define TOMCAT_TLS_BYTES     56000u           /* SecureNioChannel's buffers and its SSLEngine */
 
 /* --- the idle ------------------------------------------------------------------------------- */
 
@@ -249,6 +250,8 @@ static void channel_preface(struct world *world, uint32_t id, uint32_t channel)
 
 void channel_grow_heap(struct world *world, uint32_t id, struct channel *s, uint32_t bytes)
 {
+    if (s->tls != TLS_NO && server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        bytes += TOMCAT_TLS_BYTES;
     if (s->socket == 0 || bytes <= s->heap_bytes)
         return;
     s->heap_taken = heap_take(world, id, bytes - s->heap_bytes);
@@ -296,11 +299,25 @@ static void channel_goodbye(struct world *world, uint32_t id, uint32_t channel)
     channel_close(world, id, channel);
 }
 
+/* The close status is 1009 (TRUTH ws.max-message). Spring logs it only at DEBUG. */
+COLD static void channel_reject_large_message(struct world *world, uint32_t id, uint32_t channel,
+                                              const struct message *text)
+{
+    deliveries_missed(world, text->ws.who.client, MISSED_TOO_LARGE, text->ws.room.count,
+                      text->ws.sent_ns);
+    channel_goodbye(world, id, channel);
+}
+
 static void channel_frame(struct world *world, uint32_t id, uint32_t channel,
                           const struct message *frame)
 {
     struct channel *s = channel_at(world, server_of(world, id), channel);
     s->heard_ns = world->now_ns;
+    if (frame->type == WS_TEXT &&
+        ws_data_bytes(frame->bytes, true) > parameter_get(world, id, SERVER_MAX_MESSAGE)) {
+        channel_reject_large_message(world, id, channel, frame);
+        return;
+    }
     if ((s->flags & CHANNEL_DEFLATE) != 0 && (frame->type == WS_TEXT || frame->type == WS_CATCH_UP))
         deflate_received(world, id, s, frame->bytes);
     if (frame->type == WS_TEXT || frame->type == WS_PONG || frame->type == WS_CATCH_UP ||

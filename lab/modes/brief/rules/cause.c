@@ -17,6 +17,7 @@ static const char *const cause_missed_names[CAUSE_DEAD_CONNECTION + 1] = {
     [MISSED_BUS] = "publish_failed",
     [MISSED_BEHIND] = "slow_subscriber",
     [MISSED_RETURNED] = "returned",
+    [MISSED_TOO_LARGE] = "too_large",
     [CAUSE_DEAD_CONNECTION] = "dead_connection"};
 
 static const char *const cause_lost_names[LOST_CAUSES] = {

@@ -29,6 +29,8 @@ static const struct words delivery_cause_sentences[DELIVERY_REASONS] = {
                         "메시지 버스가 수신이 느린 서버의 연결을 끊었습니다."}},
     [MISSED_RETURNED] = {{"The route returned without broadcasting the messages.",
                           "라우트가 메시지를 브로드캐스트하지 않고 종료했습니다."}},
+    [MISSED_TOO_LARGE] = {{"The server closed connections whose messages were too large.",
+                           "메시지가 너무 커서 서버가 커넥션을 닫았습니다."}},
     [CAUSE_DEAD_CONNECTION] = {{"Messages were sent over connections that had already died.",
                                 "이미 죽은 커넥션으로 메시지를 보냈습니다."}},
     [DELIVERY_LATE] = {{"Messages took longer than the client's timeout.",

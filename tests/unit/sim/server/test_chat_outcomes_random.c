@@ -22,7 +22,6 @@ struct observer {
 static void observe_record(void *user, struct world *world, const struct record *record)
 {
     struct observer *observer = user;
-    (void)world;
     if (record->what == TRACE_MESSAGE_SENT) {
         observer->sent_ns[record->a] = record->time_ns;
         observer->original[record->a] = record->a;
@@ -33,6 +32,10 @@ static void observe_record(void *user, struct world *world, const struct record 
         return;
 
     const uint64_t message = observer->original[record->a];
+    /* A resend also reaches users who arrived after the original, and to whom it is not owed. */
+    if (message != record->a && !deliveries_is_recipient(world, record->who, (uint32_t)record->b,
+                                                         observer->sent_ns[message]))
+        return;
     if (observer->is_shown[message][record->b])
         return;
     observer->is_shown[message][record->b] = true;

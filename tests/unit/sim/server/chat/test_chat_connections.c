@@ -56,7 +56,8 @@ enum {
 static void zlib_memory_grows_until_the_windows_are_full(void **state)
 {
     struct world *world = *state;
-    add_chat(world, "stack=tomcat", "connections=2 room=2 permessage-deflate=yes");
+    add_chat(world, "stack=tomcat max_message=64KiB",
+             "connections=2 room=2 permessage-deflate=yes");
     assert_metric(world, "a.native_memory", 2 * ZLIB_IDLE);
     for (int i = 1; i <= 2; i++) {
         send_from(world, 1, 10); /* Two deflaters and one inflater see 100 bytes. */
