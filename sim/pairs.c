@@ -258,7 +258,7 @@ void pairs_preset(const struct kind *kind, struct pairs *pairs)
         if (!pairs->given[row->parameter] || pairs->values[row->parameter] != row->choice ||
             (pairs->given[row->sets] && !pairs->unset[row->sets]))
             continue;
-        pairs->given[row->sets] = true;
+        pairs->given[row->sets] = pairs->preset[row->sets] = true;
         pairs->unset[row->sets] = false;
         pairs->values[row->sets] = row->value;
     }
@@ -441,6 +441,25 @@ static void copies_put(struct world *world, struct fleet *fleet, struct pairs *p
     }
 }
 
+bool parameter_is_preset(const struct world *world, uint32_t id, unsigned parameter)
+{
+    for (const struct preset *row = component_kind(world, id)->presets; row && row->choice != 0; row++)
+        if (row->sets == parameter && row->value == parameter_get_configured(world, id, parameter) &&
+            row->choice == parameter_get_configured(world, id, row->parameter))
+            return true;
+    return false;
+}
+
+/* Another server program does not undo what the user has chosen for the JVM or the application. */
+static void keep_own_settings(const struct world *world, uint32_t id, struct pairs *pairs)
+{
+    const struct kind *kind = component_kind(world, id);
+    for (unsigned i = 0; kind->outlives_preset && i < kind->parameter_count; i++)
+        if (pairs->preset[i] && kind->outlives_preset(i) && parameter_is_written(world, id, i) &&
+            !parameter_is_preset(world, id, i))
+            pairs->given[i] = false;
+}
+
 /* Unsets the values that came from a choice that the pairs replace, so that one program does not
  * keep the defaults of another. A chat server must still accept its users' WebSockets. */
 static void unset_replaced_presets(struct world *world, uint32_t id, struct pairs *pairs)
@@ -479,6 +498,7 @@ bool set_component(struct world *world, uint32_t id, const struct command *comma
     struct fleet *fleet = fleet_led_by(world, id);
     unset_replaced_presets(world, id, pairs);
     restore_presets(world, id, pairs);
+    keep_own_settings(world, id, pairs);
     bool good = set_check(world, id, command, first, pairs, error);
     for (uint32_t place = 1; good && fleet != NULL && place < fleet->pods.count; place++)
         good = copy_at(world, fleet, place) == 0 ||

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/kubernetes/fleet.h"
+#include "sim/pairs.h"
 #include "sim/route/process_routes.h"
 
 /* --- Finding components ----------------------------------------------------------------------- */
@@ -214,16 +215,6 @@ const char *plan_component_with(struct plan *plan, const char *kind, const char 
     return plan_new_component(plan, kind, base_name, host_base_name, all_settings);
 }
 
-bool is_set_by_preset(const struct world *world, uint32_t id, unsigned index)
-{
-    const struct preset *preset = component_kind(world, id)->presets;
-    for (; preset && preset->choice; preset++)
-        if (preset->sets == index && preset->value == parameter_get_configured(world, id, index) &&
-            preset->choice == setting_value(world, id, preset->parameter))
-            return true;
-    return false;
-}
-
 /* Appends the settings that commands have given the component, except for those in
  * `excluded_keys`. */
 static void append_explicit_settings(struct text *text, const struct world *world, uint32_t id,
@@ -232,7 +223,7 @@ static void append_explicit_settings(struct text *text, const struct world *worl
     const struct kind *kind = component_kind(world, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         char value[LIST_BYTES] = "";
-        if (!parameter_is_written(world, id, i) || is_set_by_preset(world, id, i) ||
+        if (!parameter_is_written(world, id, i) || parameter_is_preset(world, id, i) ||
             list_has(excluded_keys, kind->parameters[i].name))
             continue;
         setting_append(&TEXT(value), world, id, kind->parameters[i].name);

@@ -40,8 +40,6 @@ void list_cluster_members(struct text *list, const struct world *world, uint32_t
 void list_sentinels_of(struct text *list, const struct world *world, uint32_t master);
 /* Returns the first replica of a Redis master or a primary database, or 0. */
 uint32_t find_replica_of(const struct world *world, uint32_t primary);
-/* Whether a choice such as stack=stomp has given the parameter its present value. */
-bool is_set_by_preset(const struct world *world, uint32_t id, unsigned index);
 /* Gives the pairs to the component and to the rest of its tier. */
 void plan_set_tier(struct plan *plan, uint32_t id, const char *pairs);
 /* Adds the cheapest host for the next new component. */

@@ -68,13 +68,9 @@ static bool push_word(struct command *command, const char *word)
     return true;
 }
 
-/* Whether the pair only unsets a parameter, so that a file can leave it out.  A preset would set
- * the parameter again. */
+/* Whether the pair only unsets a parameter, so that a file can leave it out. */
 static bool is_omitted(const struct kind *kind, int index, const char *pair)
 {
-    for (const struct preset *preset = kind->presets; preset && preset->choice; preset++)
-        if (preset->sets == index)
-            return false;
     return index >= 0 && pair_unsets(&kind->parameters[index], pair);
 }
 
@@ -91,6 +87,8 @@ static bool overrides(const struct kind *kind, const char *pair, int earlier)
         return list_has("disk-bandwidth,fsync", kind->parameters[earlier].name);
     if (kind == catalog[KIND_CLIENT] && strcmp(kind->parameters[earlier].name, "interval") == 0)
         return strncmp(pair, "mode=", strlen("mode=")) == 0 && strcmp(pair, "mode=poll") != 0;
+    if (kind->outlives_preset && kind->outlives_preset((unsigned)earlier))
+        return false;
     for (const struct preset *preset = kind->presets; preset && preset->choice; preset++)
         if (preset->parameter == index && preset->sets == earlier &&
             value_parse(strchr(pair, '=') + 1, UNIT_CHOICE, kind->parameters[index].named, &choice,

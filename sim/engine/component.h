@@ -192,6 +192,8 @@ struct kind {
     bool (*takes_list)(unsigned parameter); /* 1s,200ms: see parameter_item; may be NULL */
     const struct metric *metrics;
     const struct preset *presets;                 /* may be NULL */
+    /* Whether the user's own value stays when `set` applies another preset.  May be NULL. */
+    bool (*outlives_preset)(unsigned parameter);
     const char *(*metric_named)(unsigned metric); /* "a|b|c" of one of UNIT_CHOICE; may be NULL */
     /* The name of a metric that only this component has, or NULL after the last one.  Their rows
      * follow the first `metric_count` in `metrics`.  May be NULL. */

@@ -520,6 +520,7 @@ const struct kind server_kind = {
     .metrics = server_metrics,
     .metric_named = server_metric_named,
     .presets = server_presets,
+    .outlives_preset = server_outlives_preset,
     .check = server_values,
     .init = server_init,
     .signal = server_signal,

@@ -359,7 +359,7 @@ const struct parameter server_parameters[] = {
          "누락 메시지 조회 요청마다 실행할 라우트. 실패하면 history_failure를 따릅니다"},
     IDLE_PARAMETER_ROWS(SERVER_HTTP_POOL),
     [SERVER_ACTUATOR_PORT] =
-        {"actuator_port", UNIT_CHOICE, 0, 0, "own", "own|shared", false,
+        {"actuator_port", UNIT_CHOICE, 0, 0, "own", "own|shared", true,
          "Where a monitor scrapes the server. own is a separate management.server.port. The Spring "
          "stacks set shared, with which a scrape waits for a thread like any request",
          "모니터가 지표를 수집하는 포트. own은 별도의 management.server.port입니다. Spring 스택의 "

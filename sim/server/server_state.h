@@ -595,6 +595,7 @@ uint64_t server_long_poll_bytes(const struct world *world, uint32_t id);
 
 /* --- server_rows.c, server_metrics.c -------------------------------------------------------- */
 extern const unsigned server_metric_count;
+bool server_outlives_preset(unsigned parameter);
 extern const struct preset server_presets[]; /* presets.c */
 extern const struct parameter server_parameters[];
 extern const struct metric server_metrics[];
