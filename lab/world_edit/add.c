@@ -88,16 +88,21 @@ void add_users(struct plan *plan, uint32_t chosen)
     plan_choose(plan, to ? plan_client_for(plan, to) : plan_site(plan, ""));
 }
 
+/* Without these, HAProxy keeps retrying a dead server, and its check misses a frozen one. */
+#define HAPROXY_RETRY_SETTINGS "redispatch=yes timeout_connect=1s httpchk=/health"
+/* Debian's timeouts would close a quiet WebSocket after 50 s. */
+#define HAPROXY_CHAT_SETTINGS HAPROXY_RETRY_SETTINGS " timeout_tunnel=1h policy=leastconn"
+
 /* Adds a load balancer and redirects the server's callers to it. */
 static void plan_load_balancer(struct plan *plan, uint32_t server, const char *list)
 {
     static const char *const keys[] = {"to", "calls"};
     const struct world *world = plan->world;
-    const char *settings = "";
+    const char *settings = HAPROXY_RETRY_SETTINGS;
     if (is_chat_server(world, server) && plan->is_design)
-        settings = "policy=leastconn";
+        settings = HAPROXY_CHAT_SETTINGS;
     else if (is_chat_server(world, server)) /* Otherwise, a dead host would strand its users. */
-        settings = "policy=leastconn on_marked_down=shutdown-sessions";
+        settings = HAPROXY_CHAT_SETTINGS " on_marked_down=shutdown-sessions";
     const char *balancer =
         plan_component_with(plan, "balancer", "lb", "edge-1", "to", list, settings);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -117,8 +122,8 @@ void add_second_server(struct plan *plan, uint32_t chosen)
         server ? plan_component_copy(plan, server, "", "") : plan_web_server(plan, "web", "");
     snprintf(list, sizeof list, "%s,%s", first, second);
     if (!server)
-        plan_http_client(plan,
-                         plan_component_with(plan, "balancer", "lb", "edge-1", "to", list, ""));
+        plan_http_client(plan, plan_component_with(plan, "balancer", "lb", "edge-1", "to", list,
+                                                   HAPROXY_RETRY_SETTINGS));
     else if (!find_balancer_for(world, server))
         plan_load_balancer(plan, server, list);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
@@ -145,11 +150,14 @@ void add_balancer(struct plan *plan, uint32_t chosen)
                 plan->refusal = already_has_standby;
         plan_choose(plan, plan_component_copy(plan, balancer, "standby", ""));
         plan_set(plan, name_of(world, balancer), "standby", plan->chosen);
+        /* Without a script, keepalived keeps the address when only the balancer's process dies. */
+        plan_set(plan, name_of(world, balancer), "track_script", "http");
     } else if (server) {
         plan_load_balancer(plan, server, name_of(world, server));
     } else {
         const char *web = plan_web_server(plan, "web", "");
-        plan_choose(plan, plan_component_with(plan, "balancer", "lb", "edge-1", "to", web, ""));
+        plan_choose(plan, plan_component_with(plan, "balancer", "lb", "edge-1", "to", web,
+                                              HAPROXY_RETRY_SETTINGS));
         plan_http_client(plan, plan->chosen);
     }
 }

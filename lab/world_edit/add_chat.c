@@ -8,9 +8,8 @@
 #include "sim/sql/table.h"
 
 #define CHAT_SERVER_SETTINGS "stack=stomp"
-/* These limits are those of Debian's nginx on two cores. */
-#define CHAT_NGINX_SETTINGS                                                                        \
-    "program=nginx check=no max_fails=0 worker_processes=2 worker_connections=768 nofile=1024"
+/* With max_fails=1, a server that has failed would get only one new WebSocket every 10 s. */
+#define CHAT_NGINX_SETTINGS "program=nginx max_fails=0"
 /* A dead host closes no sockets, so the server needs its own limits for each backend. */
 #define CHAT_DATABASE_TIMEOUTS "connectionTimeout=3000 socketTimeout=5000"
 #define CHAT_LETTUCE_SETTINGS  "so_keepalive=yes tcp_keepidle=5s tcp_keepintvl=2s tcp_keepcnt=3"

@@ -148,7 +148,8 @@ static const char *chat_plan_haproxy_beside(struct plan *plan, uint32_t nginx)
     plan->next_host = name_of(world, component_at(world, nginx)->machine);
     return plan_component_with(plan, "balancer", "haproxy", NULL, "to",
                                setting_text(world, nginx, "to"),
-                               "inter=1s fall=2 on_marked_down=shutdown-sessions");
+                               "inter=1s fall=2 on_marked_down=shutdown-sessions redispatch=yes "
+                               "timeout_connect=1s httpchk=/health timeout_tunnel=1h");
 }
 
 static void chat_plan_haproxy(struct plan *plan, const struct chat_system *chat)
@@ -158,8 +159,10 @@ static void chat_plan_haproxy(struct plan *plan, const struct chat_system *chat)
     const uint32_t standby = find_first_listed(world, nginx, "standby");
 
     plan_choose(plan, chat_plan_haproxy_beside(plan, nginx));
-    if (standby)
+    if (standby) {
         plan_set(plan, plan->chosen, "standby", chat_plan_haproxy_beside(plan, standby));
+        plan_set(plan, plan->chosen, "track_script", "http");
+    }
     plan_redirect_callers(plan, name_of(world, nginx), plan->chosen);
 
     plan_line(plan, "remove %s", name_of(world, nginx));

@@ -162,8 +162,8 @@ static uint32_t back_find_oldest_idle(const struct world *world, const struct ba
 COLD static void back_trim_pool(struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    const uint64_t max_idle = parameter_get(world, id, BALANCER_KEEPALIVE_CONNECTIONS) *
-                              parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint64_t max_idle =
+        parameter_get(world, id, BALANCER_KEEPALIVE_CONNECTIONS) * balancer_worker_count(world, id);
     while (b->idle_backs > max_idle)
         back_drop(world, id, back_find_oldest_idle(world, b), false);
 }

@@ -129,6 +129,8 @@ void backends_read(struct world *world, uint32_t id)
     while (text_list_next(&list, word, sizeof word)) {
         uint32_t component = component_find(world, word);
         uint32_t place = backend_find(world, b, word);
+        if (place != 0 && component != 0 && b->backends[place - 1].component != component)
+            place = 0; /* The name now resolves to another server. */
         if (place == 0 && component != 0 && b->backend_count < BACKENDS_MAX) {
             backend_add(world, id, b->backend_count, component);
             place = b->backend_count;
@@ -166,18 +168,6 @@ static bool backend_offered(const struct backend *backend)
 }
 
 /* --- who is well ---------------------------------------------------------------------------- */
-
-bool backends_rest(const struct world *world, uint32_t id)
-{
-    const struct balancer *b = balancer_of(world, id);
-    bool rests = false;
-    for (uint32_t i = 0; i < b->backend_count; i++) {
-        const struct backend *backend = &b->backends[i];
-        if (backend_offered(backend) && backend->up)
-            rests = rests || peer_is_disabled(world, id, backend);
-    }
-    return rests;
-}
 
 /* Envoy: when fewer of them are well than its panic threshold says, the checks are wrong rather
  * than the servers, and all get requests. */

@@ -101,6 +101,7 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
 
 static void balancer_start(struct world *world, uint32_t id)
 {
+    program_resolve(world, id);
     if (!nginx_files_start(world, id))
         return;
     nginx_load_settings(world, id);
@@ -179,8 +180,7 @@ void balancer_exit(struct world *world, uint32_t id)
 static void balancer_signal(struct world *world, uint32_t id, enum signal signal)
 {
     balancer_of(world, id)->may_accept = 1; /* it heard of no connection while it was paused */
-    /* Worlds without program= may rely on starting a balancer right after they stop it. */
-    if (signal == SIGNAL_TERM && parameter_get(world, id, BALANCER_PROGRAM) == BALANCER_NGINX)
+    if (signal == SIGNAL_TERM && balancer_is_nginx(world, id))
         reload_stop_gracefully(world, id, world->now_ns + NGINX_STOP_TIMEOUT_NS);
     else
         process_signal(world, id, signal, &balancer_process);
@@ -273,22 +273,24 @@ static void balancer_socket(struct world *world, uint32_t id, uint32_t connectio
 
 static void balancer_changed(struct world *world, uint32_t id, unsigned parameter)
 {
+    const bool became_nginx = program_resolve(world, id);
     if (parameter == BALANCER_TRACK_SCRIPT)
         standby_track(world, id);
     if (parameter == BALANCER_STANDBY)
         standby_changed(world, id);
     if (!component_at(world, id)->up)
         return;
+    nginx_load_settings(world, id);
     if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS || parameter == BALANCER_BACKUP)
         backends_read(world, id);
     else
         peers_load_settings(world, id);
-    nginx_load_settings(world, id);
     if (parameter >= BALANCER_WS_UPGRADE && parameter <= BALANCER_LOCATIONS)
         nginx_files_unload(world, id);
-    if (parameter == BALANCER_CHECK)
+    if (parameter == BALANCER_CHECK || became_nginx)
         health_changed(world, id);
-    if (parameter == BALANCER_KEEPALIVE_TIMEOUT || parameter == BALANCER_TIMEOUT_SERVER)
+    if (became_nginx || parameter == BALANCER_KEEPALIVE_TIMEOUT ||
+        parameter == BALANCER_TIMEOUT_SERVER)
         back_idle_changed(world, id);
     ring_update(world, id);
     balancer_settle(world, id);
@@ -367,6 +369,7 @@ const struct kind balancer_kind = {
     .parameter_count = BALANCER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = &balancer_metric_count,
     .parameters = balancer_parameters,
+    .presets = balancer_presets,
     .old_names = nginx_names,
     .resources = balancer_resources,
     .metrics = balancer_metrics,

@@ -1,5 +1,5 @@
 /*
- * The kind `balancer`: one address, many servers behind it (after HAProxy 2.6).
+ * The kind `balancer`: one address, many servers behind it (HAProxy 2.6 or nginx 1.22).
  */
 #ifndef SIM_BALANCER_BALANCER_H
 #define SIM_BALANCER_BALANCER_H
@@ -66,6 +66,7 @@ enum balancer_parameter {
     BALANCER_LOCATIONS,
     BALANCER_TIMEOUT_CHECK, /* With 0, `inter` limits the whole check. */
     BALANCER_WS_LIMITS,
+    BALANCER_TIMEOUT_QUEUE, /* 0: as timeout_connect */
     BALANCER_PARAMETERS
 };
 
@@ -97,6 +98,8 @@ struct balancer_workers balancer_workers_of(const struct world *world, uint32_t 
 
 /* Accepts any component, whether it is running or not. */
 bool balancer_is_nginx(const struct world *world, uint32_t id);
+/* Returns worker_processes, with `auto` resolved to the cores of the host. */
+uint32_t balancer_worker_count(const struct world *world, uint32_t id);
 /* Returns how many files one worker may open, or UINT64_MAX. */
 uint64_t balancer_file_limit(const struct world *world, uint32_t id);
 

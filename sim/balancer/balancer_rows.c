@@ -1,10 +1,11 @@
 /*
  * The tables of the kind `balancer`: its parameters and its metrics.
+ *
+ * The defaults are those of Debian 12's haproxy.cfg with `check` on each server. program.c has the
+ * ones in which nginx differs.
  */
 #include "sim/engine/ready.h"
 #include "sim/balancer/balancer_state.h"
-
-#define YEAR_NS (365 * 86400 * SECOND_NS)
 
 const struct parameter balancer_parameters[] = {
     [BALANCER_TO] = {"to", UNIT_TEXT, 0, 0, "", NULL, true,
@@ -19,18 +20,18 @@ const struct parameter balancer_parameters[] = {
          "Balancing algorithm: round robin, least connections, source IP hash or sticky cookie. "
          "hash is nginx's IP hash, which remaps only the clients of a failed backend. consistent "
          "uses a hash ring, so adding or removing a backend remaps only that backend's share of "
-         "the clients. The ring follows HAProxy (16 points per unit of weight), or nginx (160 "
-         "points) if max_fails or proxy_next_upstream is set",
+         "the clients. The ring has 16 points per unit of weight in HAProxy, and 160 in nginx",
          "부하 분산 알고리즘: 라운드 로빈, 최소 커넥션, 출발지 IP 해시, 스티키 쿠키. hash는 nginx "
          "방식의 IP 해시로, 장애가 난 백엔드의 클라이언트만 옮깁니다. consistent는 안정 해시(해시 "
-         "링)로, 백엔드를 추가하거나 제거해도 그 백엔드 몫의 클라이언트만 옮깁니다. HAProxy의 "
-         "링(가중치 1당 16개 지점)을 쓰고, max_fails나 proxy_next_upstream을 설정하면 nginx의 "
-         "링(160개 지점)을 씁니다"},
+         "링)로, 백엔드를 추가하거나 제거해도 그 백엔드 몫의 클라이언트만 옮깁니다. 링의 지점은 "
+         "가중치 1당 HAProxy가 16개, nginx가 160개입니다"},
     [BALANCER_MODE] = {"mode", UNIT_CHOICE, 0, 0, "http", "http|tcp", false,
                        "http selects a backend per request, tcp per connection",
                        "http는 요청마다, tcp는 커넥션마다 백엔드를 선택합니다"},
-    [BALANCER_CHECK] = {"check", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
-                        "Enables active health checks", "액티브 헬스 체크 사용 여부"},
+    [BALANCER_CHECK] =
+        {"check", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "Enables active health checks. Open-source nginx has none, so its default is no",
+         "액티브 헬스 체크 사용 여부. 오픈 소스 nginx에는 이 기능이 없어 기본값이 no입니다"},
     [BALANCER_INTER] = {"inter", UNIT_DURATION, MS_NS, YEAR_NS, "2s", NULL, true,
                         "Health check interval, also used as the check timeout",
                         "헬스 체크 간격. 헬스 체크 타임아웃으로도 쓰입니다"},
@@ -43,28 +44,32 @@ const struct parameter balancer_parameters[] = {
     [BALANCER_RETRIES] = {"retries", UNIT_COUNT, 0, 1000, "3", NULL, true,
                           "Retries after a failed connection attempt", "연결 실패 시 재시도 횟수"},
     [BALANCER_REDISPATCH] =
-        {"redispatch", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
-         "Retries immediately on another backend. With policy=cookie or consistent, only the "
-         "last retry switches backends. With policy=source, retries switch backends only after "
-         "the backend is marked down. If set to no, retries go to the same backend 1 s after a "
-         "refusal, like HAProxy without `option redispatch`",
-         "다른 백엔드로 즉시 재시도합니다. 단, policy=cookie와 consistent에서는 마지막 재시도 "
-         "때만, "
-         "policy=source에서는 백엔드가 제외된 뒤에만 백엔드를 바꿉니다. no이면 `option "
-         "redispatch`가 없는 HAProxy처럼 거절된 지 1초 뒤에 같은 백엔드로 재시도합니다"},
-    [BALANCER_TIMEOUT_CONNECT] = {"timeout_connect", UNIT_DURATION, MS_NS, YEAR_NS, "1s", NULL,
-                                  true, "Timeout for connecting to a backend",
-                                  "백엔드 연결 타임아웃"},
+        {"redispatch", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "HAProxy's `option redispatch`, which retries immediately on another backend. With "
+         "policy=cookie or consistent, only the last retry switches backends. With policy=source, "
+         "retries switch backends only after the backend is marked down. Without it, retries go to "
+         "the same backend 1 s after a refusal",
+         "HAProxy의 `option redispatch`로, 다른 백엔드로 즉시 재시도합니다. 단, policy=cookie와 "
+         "consistent에서는 마지막 재시도 때만, policy=source에서는 백엔드가 제외된 뒤에만 백엔드를 "
+         "바꿉니다. 끄면 거절된 지 1초 뒤에 같은 백엔드로 재시도합니다"},
+    [BALANCER_TIMEOUT_CONNECT] = {"timeout_connect", UNIT_DURATION, MS_NS, YEAR_NS, "5s", NULL,
+                                  true,
+                                  "Timeout for connecting to a backend. nginx defaults to 60s",
+                                  "백엔드 연결 타임아웃. nginx의 기본값은 60s입니다"},
     [BALANCER_TIMEOUT_SERVER] =
-        {"timeout_server", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+        {"timeout_server", UNIT_DURATION, 0, YEAR_NS, "50s", "off=0", true,
          "Longest pause between two reads from a backend. Before the response header, the client "
-         "then gets a 504. It also applies to idle WebSocket and mode=tcp connections",
+         "then gets a 504. It also applies to idle WebSocket and mode=tcp connections. nginx "
+         "defaults to 60s",
          "백엔드의 다음 데이터를 기다리는 최대 시간. 응답 헤더를 받기 전에 초과하면 504를 "
-         "반환합니다. 유휴 WebSocket과 mode=tcp 커넥션에도 적용됩니다"},
+         "반환합니다. 유휴 WebSocket과 mode=tcp 커넥션에도 적용됩니다. nginx의 기본값은 60s입니다"},
     [BALANCER_MAXCONN] =
-        {"maxconn", UNIT_COUNT, 1, 10000000, "100000", NULL, true,
-         "Maximum client connections. Further connections wait in the accept queue",
-         "최대 클라이언트 커넥션 수. 초과분은 accept 큐에서 대기합니다"},
+        {"maxconn", UNIT_COUNT, 1, 10000000, "262120", "unlimited=max", true,
+         "Maximum client connections. Further connections wait in the accept queue. HAProxy "
+         "derives its default from systemd's limit of 524,288 open files, and nginx has no such "
+         "limit",
+         "최대 클라이언트 커넥션 수. 초과분은 accept 큐에서 대기합니다. HAProxy는 systemd의 파일 "
+         "디스크립터 한도 524,288에서 기본값을 계산하고, nginx에는 이 한도가 없습니다"},
     [BALANCER_COST] = {"request_cost", UNIT_DURATION, 0, YEAR_NS, "20us", NULL, true,
                        "CPU time per request (per connection with mode=tcp)",
                        "요청당 CPU 시간(mode=tcp에서는 커넥션당)"},
@@ -78,14 +83,14 @@ const struct parameter balancer_parameters[] = {
          "Whether to keep or close existing connections to a backend that is marked down",
          "백엔드가 제외될 때 기존 커넥션을 유지할지 닫을지 정합니다"},
     [BALANCER_HTTPCHK] =
-        {"httpchk", UNIT_TEXT, 0, 0, "/", NULL, true,
-         "Health check path. The path / runs a full request, including downstream calls. "
-         "/actuator/health checks the server and its databases and stores, and any other path "
-         "checks only the server. If set to no, the check only opens a connection, like HAProxy "
-         "without `option httpchk`",
-         "헬스 체크 경로. /이면 일반 요청처럼 calls=까지 실행하고, /actuator/health이면 서버의 "
-         "DB와 스토어도 확인하며, 그 밖의 경로이면 서버 상태만 확인합니다. no이면 `option "
-         "httpchk`가 없는 HAProxy처럼 연결만 확인합니다"},
+        {"httpchk", UNIT_TEXT, 0, 0, "no", NULL, true,
+         "Health check path (HAProxy's `option httpchk`). The path / runs a full request, "
+         "including downstream calls. /actuator/health checks the server and its databases and "
+         "stores, and any other path checks only the server. With no, the check only opens a "
+         "connection",
+         "헬스 체크 경로(HAProxy의 `option httpchk`). /이면 일반 요청처럼 calls=까지 실행하고, "
+         "/actuator/health이면 서버의 DB와 스토어도 확인하며, 그 밖의 경로이면 서버 상태만 "
+         "확인합니다. no이면 연결만 확인합니다"},
     [BALANCER_TCP_CHECK] =
         {"tcp_check", UNIT_CHOICE, 0, 0, "connect", "connect|ping|role:master", true,
          "Health check for stores: a TCP connection, PING, or role:master in "
@@ -94,11 +99,10 @@ const struct parameter balancer_parameters[] = {
          "쓰면 레플리카가 제외되어 쓰기가 마스터로만 전달됩니다"},
     [BALANCER_MAX_FAILS] =
         {"max_fails", UNIT_COUNT, 0, 1000000, "0", "off=0", true,
-         "Number of failed requests after which a backend is excluded for fail_timeout, "
-         "regardless of health checks. nginx defaults to 1. Clients get 502 when all backends "
-         "are excluded",
-         "요청이 이 횟수만큼 실패하면 헬스 체크와 관계없이 백엔드를 fail_timeout 동안 "
-         "제외합니다(nginx는 1). 모든 백엔드가 제외되면 502를 반환합니다"},
+         "Number of failed requests after which nginx excludes a backend for fail_timeout. nginx "
+         "defaults to 1. Clients get 502 when all backends are excluded",
+         "요청이 이 횟수만큼 실패하면 nginx가 백엔드를 fail_timeout 동안 제외합니다. nginx의 "
+         "기본값은 1입니다. 모든 백엔드가 제외되면 502를 반환합니다"},
     [BALANCER_FAIL_TIMEOUT] =
         {"fail_timeout", UNIT_DURATION, 0, YEAR_NS, "10s", NULL, true,
          "How long a backend is excluded after reaching max_fails. One trial request is then "
@@ -111,12 +115,12 @@ const struct parameter balancer_parameters[] = {
                         "정상 백엔드 비율이 이 값보다 낮으면 모든 백엔드에 요청을 보냅니다. "
                         "Envoy의 기본값은 50%이며, HAProxy에는 이 기능이 없습니다"},
     [BALANCER_KEEPALIVE_TIMEOUT] =
-        {"keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
-         "Idle timeout for backend connections. Keep it shorter than the backend's own idle "
-         "timeout. If set to off, timeout_server applies. nginx uses 60s, and HAProxy uses 5s "
-         "(pool-purge-delay)",
-         "백엔드 커넥션의 유휴 타임아웃. 백엔드 쪽 설정보다 짧아야 합니다. off이면 "
-         "timeout_server가 적용됩니다. 기본값은 nginx가 60s, HAProxy가 5s(pool-purge-delay)입니다"},
+        {"keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "5s", "off=0", true,
+         "Idle timeout for backend connections (HAProxy's pool-purge-delay). Keep it shorter than "
+         "the backend's own idle timeout. If set to off, timeout_server applies. nginx defaults to "
+         "60s",
+         "백엔드 커넥션의 유휴 타임아웃(HAProxy의 pool-purge-delay). 백엔드 쪽 설정보다 짧아야 "
+         "합니다. off이면 timeout_server가 적용됩니다. nginx의 기본값은 60s입니다"},
     [BALANCER_ADVERT_INT] = {"advert_int", UNIT_DURATION, 10 * MS_NS, YEAR_NS, "1s", NULL, true,
                              "Interval between VRRP advertisements to the standby (keepalived)",
                              "스탠바이에 VRRP 광고를 보내는 간격(keepalived)"},
@@ -165,29 +169,28 @@ const struct parameter balancer_parameters[] = {
                                     "limit_conn으로 거절한 요청에 반환할 상태 코드"},
     [BALANCER_NEXT_UPSTREAM] =
         {"proxy_next_upstream", UNIT_TEXT, 0, 0, "", NULL, true,
-         "Conditions for retrying on the next backend: error, timeout or a status such as "
-         "http_500. Add non_idempotent to retry POST requests too, or use off to disable retries. "
-         "nginx defaults to \"error timeout\". If empty, only failed connections are retried",
-         "다음 백엔드로 재시도하는 조건: error, timeout, http_500 등의 상태 "
-         "코드, non_idempotent(POST 포함), off. nginx의 기본값은 \"error "
-         "timeout\"입니다. 비워 두면 연결에 실패했을 때만 재시도합니다"},
+         "Conditions under which nginx retries on the next backend: error, timeout or a status "
+         "such as http_500. Add non_idempotent to retry POST requests too, or use off to disable "
+         "retries. If empty, \"error timeout\" applies",
+         "nginx가 다음 백엔드로 재시도하는 조건: error, timeout, http_500 등의 상태 코드, "
+         "non_idempotent(POST 포함), off. 비워 두면 \"error timeout\"이 적용됩니다"},
     [BALANCER_NEXT_TRIES] =
         {"proxy_next_upstream_tries", UNIT_COUNT, 0, 1000, "0", NULL, true,
          "Maximum attempts per request, including the first. 0 sets no separate limit",
          "요청당 최대 시도 횟수(첫 시도 포함). 0이면 따로 제한하지 않습니다"},
     [BALANCER_WORKER_CONNECTIONS] =
         {"worker_connections", UNIT_COUNT, 4, 10000000, "unlimited", "unlimited=max", true,
-         "Maximum connections per worker. Each request uses two connections, and excess "
-         "connections are closed without a response. nginx defaults to 512, and Debian's "
-         "nginx.conf sets 768",
-         "워커당 최대 커넥션 수. 요청마다 커넥션이 두 개 필요하며, 한도를 넘은 커넥션은 응답 없이 "
-         "닫습니다. 기본값은 nginx가 512, Debian의 nginx.conf가 768입니다"},
-    [BALANCER_WORKER_PROCESSES] =
-        {"worker_processes", UNIT_COUNT, 1, 1024, "1", NULL, true,
-         "Number of workers. worker_connections applies per worker",
-         "워커 수. 전체 커넥션 한도는 이 값과 worker_connections의 곱입니다"},
+         "Maximum connections per nginx worker. Each request uses two connections, and excess "
+         "connections are closed without a response. nginx defaults to Debian's 768",
+         "nginx 워커당 최대 커넥션 수. 요청마다 커넥션이 두 개 필요하며, 한도를 넘은 커넥션은 응답 "
+         "없이 닫습니다. nginx의 기본값은 Debian과 같은 768입니다"},
+    [BALANCER_WORKER_PROCESSES] = {"worker_processes", UNIT_COUNT, 1, 1024, "1", "auto=0", true,
+                                   "Number of workers. worker_connections applies per worker. "
+                                   "nginx defaults to auto, which is one per core",
+                                   "워커 수. worker_connections는 워커마다 적용됩니다. nginx의 "
+                                   "기본값인 auto는 코어당 하나입니다"},
     [BALANCER_SERVER_IDS] =
-        {"server_ids", UNIT_CHOICE, 0, 0, "fixed", "fixed|position", true,
+        {"server_ids", UNIT_CHOICE, 0, 0, "position", "fixed|position", true,
          "How HAProxy's ring numbers the backends with policy=consistent. With fixed, a backend "
          "keeps its number, as with `id` on each server line. position numbers them in the order "
          "of to=, like HAProxy without `id`, so removing one also remaps the backends after it",
@@ -195,18 +198,18 @@ const struct parameter balancer_parameters[] = {
          "`id`를 지정한 것처럼 번호를 유지합니다. position은 `id`가 없는 HAProxy처럼 to= 순서대로 "
          "번호를 붙이므로, 백엔드 하나를 제거하면 그 뒤 백엔드의 클라이언트도 이동합니다"},
     [BALANCER_TRACK_SCRIPT] =
-        {"track_script", UNIT_CHOICE, 0, 0, "http", "process|http|none", true,
+        {"track_script", UNIT_CHOICE, 0, 0, "none", "process|http|none", true,
          "How keepalived checks this balancer every second. After 3 failures, it gives up the "
-         "virtual IP. process detects a crash, and http also detects a freeze. With none, which is "
-         "keepalived's own default, only a failure of the host or its network moves the address",
+         "virtual IP. process detects a crash, and http also detects a freeze. With none, only a "
+         "failure of the host or its network moves the address",
          "keepalived가 이 로드 밸런서를 1초마다 확인하는 방법. 3번 실패하면 가상 IP를 내놓습니다. "
-         "process는 프로세스 종료를, http는 멈춤까지 감지합니다. keepalived 자체의 기본값인 "
-         "none에서는 호스트나 네트워크에 장애가 나야만 주소가 옮겨 갑니다"},
-    [BALANCER_KEEPALIVE] = {"keepalive", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
-                            "Reuses backend connections. If set to no, each request opens a new "
-                            "connection, like nginx without an upstream block",
-                            "백엔드 커넥션을 재사용합니다. no이면 upstream 블록이 없는 nginx처럼 "
-                            "요청마다 새 커넥션을 엽니다"},
+         "process는 프로세스 종료를, http는 멈춤까지 감지합니다. none에서는 호스트나 네트워크에 "
+         "장애가 나야만 주소가 옮겨 갑니다"},
+    [BALANCER_KEEPALIVE] =
+        {"keepalive", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "Reuses backend connections. With no, which is nginx's default, each request opens a new "
+         "connection",
+         "백엔드 커넥션을 재사용합니다. nginx의 기본값인 no에서는 요청마다 새 커넥션을 엽니다"},
     [BALANCER_CLOSE] = {"close", UNIT_CHOICE, 0, 0, "server", "server|balancer", true,
                         "Which side closes a backend connection first with keepalive=no, and so "
                         "holds it in TIME_WAIT. With server, requests carry Connection: close",
@@ -217,15 +220,13 @@ const struct parameter balancer_parameters[] = {
          "Requests after which a backend connection is closed. nginx has 1000, and HAProxy no "
          "limit",
          "백엔드 커넥션 하나로 보내는 최대 요청 수. nginx는 1000이고 HAProxy는 제한이 없습니다"},
-    [BALANCER_PROGRAM] =
-        {"program", UNIT_CHOICE, 0, 0, "auto", "auto|haproxy|nginx", false,
-         "The program to simulate. auto means nginx if max_fails, proxy_next_upstream or "
-         "worker_connections is set, and HAProxy otherwise. With nginx, proxy_next_upstream "
-         "defaults to \"error timeout\", and `stop` waits up to 5 s for active connections",
-         "시뮬레이션할 프로그램. auto는 max_fails, proxy_next_upstream, worker_connections 중 "
-         "하나라도 설정하면 nginx, 그렇지 않으면 HAProxy입니다. nginx로 지정하면 "
-         "proxy_next_upstream의 기본값이 \"error timeout\"이 되고, `stop`이 사용 중인 커넥션을 "
-         "최대 5초 기다립니다"},
+    [BALANCER_PROGRAM] = {"program", UNIT_CHOICE, 0, 0, "auto", "auto|haproxy|nginx", false,
+                          "The program to simulate, with the defaults of its Debian 12 package. "
+                          "auto is HAProxy, but becomes nginx once max_fails, server_max_fails, "
+                          "proxy_next_upstream or worker_connections is given",
+                          "시뮬레이션할 프로그램. 기본값은 Debian 12 패키지를 따릅니다. auto는 "
+                          "HAProxy이지만 max_fails, server_max_fails, proxy_next_upstream, "
+                          "worker_connections 중 하나를 지정하면 nginx가 됩니다"},
     [BALANCER_DOWN] =
         {"down", UNIT_TEXT, 0, 0, "", NULL, true,
          "Backends in to= that receive no new requests, like `down` on nginx's server line",
@@ -246,16 +247,18 @@ const struct parameter balancer_parameters[] = {
          "워커당 유지하는 유휴 백엔드 커넥션의 최대 개수(nginx의 `keepalive 16`). 초과하면 가장 "
          "오래 사용하지 않은 커넥션을 닫습니다"},
     [BALANCER_CLIENT_KEEPALIVE_TIMEOUT] =
-        {"client_keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "auto", "auto=max", true,
+        {"client_keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "auto",
+         "auto=max|unlimited=31536000000000000", true,
          "How long a client connection may be idle after a response. 0s closes it at once. auto "
-         "means 75s for nginx, and no limit for HAProxy",
-         "응답 후 클라이언트 커넥션의 유휴 타임아웃. 0s이면 즉시 닫습니다. auto는 nginx에서 "
-         "75s이고 HAProxy에서는 제한이 없습니다"},
-    [BALANCER_NOFILE] = {"nofile", UNIT_COUNT, 16, 1073741816, "unlimited", "unlimited=max", true,
-                         "Open file limit that each worker inherits. A request or WebSocket uses "
-                         "two files. systemd defaults to 1024",
-                         "각 워커가 상속받는 파일 디스크립터 한도. 요청이나 WebSocket마다 두 개를 "
-                         "사용합니다. systemd의 기본값은 1024입니다"},
+         "means 75s for nginx, and 50s for HAProxy (timeout client)",
+         "응답 후 클라이언트 커넥션의 유휴 타임아웃. 0s이면 즉시 닫습니다. auto는 nginx에서 75s, "
+         "HAProxy에서 50s(timeout client)입니다"},
+    [BALANCER_NOFILE] =
+        {"nofile", UNIT_COUNT, 16, 1073741816, "unlimited", "unlimited=max", true,
+         "Open file limit that each worker inherits. A request or WebSocket uses two files. nginx "
+         "defaults to systemd's 1024, whereas HAProxy raises its own limit to fit maxconn",
+         "각 워커가 상속받는 파일 디스크립터 한도. 요청이나 WebSocket마다 두 개를 사용합니다. "
+         "nginx의 기본값은 systemd의 1024이고, HAProxy는 maxconn에 맞춰 한도를 직접 올립니다"},
     [BALANCER_WORKER_RLIMIT_NOFILE] =
         {"worker_rlimit_nofile", UNIT_COUNT, 0, 1073741816, "0", "off=0", true,
          "Open file limit that nginx sets for each worker in place of nofile",
@@ -304,6 +307,12 @@ const struct parameter balancer_parameters[] = {
     [BALANCER_WS_LIMITS] = {"ws_limits", UNIT_CHOICE, 0, 0, "all", "all|limit_req|limit_conn|none",
                             true, "The limits that also apply to WebSocket handshakes",
                             "WebSocket 핸드셰이크에도 적용할 제한"},
+    [BALANCER_TIMEOUT_QUEUE] =
+        {"timeout_queue", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "How long a request waits for a backend that is at its maxconn, before the client gets a "
+         "503. If set to off, timeout_connect applies",
+         "maxconn에 도달한 백엔드를 요청이 기다리는 시간. 초과하면 503을 반환합니다. off이면 "
+         "timeout_connect가 적용됩니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

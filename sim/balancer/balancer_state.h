@@ -21,6 +21,7 @@
 #include "sim/net/ws.h"
 
 #define BACKENDS_MAX 128u
+#define YEAR_NS      (365 * 86400 * SECOND_NS)
 
 enum front_state {
     FRONT_FREE,
@@ -242,6 +243,13 @@ void balancer_exit(struct world *world, uint32_t id);
 void front_note(struct world *world, uint32_t id, uint32_t front);
 void back_note(struct world *world, uint32_t id, uint32_t back);
 
+/* --- program.c -------------------------------------------------------------------------------- */
+
+extern const struct preset balancer_presets[];
+/* Turns program=auto into nginx if a setting that only nginx has was given, and applies nginx's
+ * defaults to the settings that were not. Returns true if it did. */
+bool program_resolve(struct world *world, uint32_t id);
+
 /* --- backends.c: who is there --------------------------------------------------------------- */
 
 /* Reads to=, weights= and backup=; who was there stays as it is. */
@@ -272,8 +280,6 @@ uint64_t backends_up(const struct balancer *b);
 uint32_t backends_active(const struct world *world, uint32_t id);
 bool backend_full(const struct backend *backend); /* it has as many as its maxconn lets it */
 bool backends_have_room(const struct world *world, uint32_t id); /* one that may get a request */
-/* Some are up, but requests that failed keep them all out: nginx's "no live upstreams". */
-bool backends_rest(const struct world *world, uint32_t id);
 /* The usable ones: number `i` from 0 on, 0 when there is no more. */
 uint32_t backends_lead_to(const struct world *world, uint32_t id, uint32_t i);
 

@@ -138,8 +138,8 @@ void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks)
     struct front *f = front_at(world, b, front);
     f->state = FRONT_IDLE;
     f->flags = (uint16_t)(f->flags | FRONT_KEPT);
-    if (b->nginx.is_active || f->old_workers != 0 ||
-        parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != UINT64_MAX)
+    if (f->old_workers != 0 ||
+        parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != YEAR_NS)
         timeouts_await_request(world, id, front);
     if ((f->flags & (FRONT_COUNTED | FRONT_UPSTREAM)) != 0)
         limits_leave(world, id, front);
@@ -181,7 +181,7 @@ void front_choose(struct world *world, uint32_t id, uint32_t front, uint32_t but
         if (b->nginx.next != 0)
             next_no_live_upstreams(world, id, front);
         else
-            front_fail(world, id, front, backends_rest(world, id) ? 502 : 503);
+            front_fail(world, id, front, 503);
         return;
     }
     b->redispatched += but != 0 && server != but;
@@ -245,12 +245,10 @@ COLD void front_refused(struct world *world, uint32_t id, uint32_t front, bool w
         next_after_failure(world, id, front, waits ? FAILURE_REFUSED : FAILURE_NO_PORT, false);
         return;
     }
-    peer_note_failure(world, id, f);
     f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
     bool others = backends_active(world, id) > 1;
-    bool nginx = b->nginx.is_active;
-    if (f->tries == 0 || (nginx && !others)) { /* nginx asks no server twice */
-        front_fail(world, id, front, nginx ? 502 : 503);
+    if (f->tries == 0) {
+        front_fail(world, id, front, 503);
         return;
     }
     f->tries--;
@@ -301,7 +299,6 @@ COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
         back_drop(world, id, back, true);
         front_refused(world, id, front, false);
     } else if (f->state == FRONT_ASKED) {
-        peer_note_failure(world, id, f);
         front_fail(world, id, front, 504);
     } else if (f->state == FRONT_TUNNEL) {
         relay_end(world, id, front);

@@ -157,7 +157,7 @@ void ring_update(struct world *world, uint32_t id)
     if (parameter_get(world, id, BALANCER_POLICY) != BALANCER_CONSISTENT)
         return;
     struct balancer *b = balancer_of(world, id);
-    bool is_nginx = b->nginx.next != 0 || parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+    bool is_nginx = b->nginx.is_active;
     bool by_position = parameter_get(world, id, BALANCER_SERVER_IDS) == BALANCER_IDS_BY_POSITION;
     bool changed = b->ring_is_nginx != is_nginx;
     for (uint32_t i = 0; i < b->backend_count; i++) {

@@ -1,6 +1,6 @@
 /*
  * The nginx 1.22 features of the load balancer: limit_req, limit_conn, worker_connections and
- * proxy_next_upstream. Each is off until its parameter is set.
+ * proxy_next_upstream.
  */
 #ifndef SIM_BALANCER_NGINX_H
 #define SIM_BALANCER_NGINX_H
@@ -64,7 +64,7 @@ struct nginx {
     uint64_t upstreams;   /* requests that have or are about to get an upstream connection */
     struct row_list idle; /* client connections that may be closed to make room, oldest first */
     uint32_t idle_count;
-    uint32_t next; /* enum next_case */
+    uint32_t next; /* enum next_case, or 0 for HAProxy */
     ref keys;      /* hash table of the per-key state of the limits */
     uint32_t key_slots, key_count;
     uint32_t limits;                /* 1 if limit_req, limit_conn or worker_connections is set */

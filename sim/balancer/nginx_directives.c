@@ -54,9 +54,9 @@ static bool parse_limit_req_argument(struct word word, struct limit_req *limit)
         return true;
     }
     if (word_skip_prefix(&word, "burst="))
-        return parse_request_count(&word, &limit->burst) && word.bytes == 0;
+        return parse_request_count(&word, &limit->burst) && word.bytes == 0 && limit->burst != 0;
     if (word_skip_prefix(&word, "delay="))
-        return parse_request_count(&word, &limit->delay) && word.bytes == 0;
+        return parse_request_count(&word, &limit->delay) && word.bytes == 0 && limit->delay != 0;
     if (word_skip_prefix(&word, "zone=")) {
         text_add_bytes(&TEXT(limit->zone), word.at, word.bytes);
         return word.bytes != 0;
@@ -128,19 +128,6 @@ bool nginx_check(const struct world *world, const uint64_t *values, struct error
     return true;
 }
 
-bool balancer_is_nginx(const struct world *world, uint32_t id)
-{
-    if (component_at(world, id)->kind != KIND_BALANCER)
-        return false;
-    const uint64_t program = parameter_get(world, id, BALANCER_PROGRAM);
-    if (program != BALANCER_AUTO)
-        return program == BALANCER_NGINX;
-    return parameter_get(world, id, BALANCER_MAX_FAILS) != 0 ||
-           parameter_text(world, id, BALANCER_SERVER_MAX_FAILS)[0] != 0 ||
-           parameter_text(world, id, BALANCER_NEXT_UPSTREAM)[0] != 0 ||
-           parameter_get(world, id, BALANCER_WORKER_CONNECTIONS) != UINT64_MAX;
-}
-
 uint64_t balancer_file_limit(const struct world *world, uint32_t id)
 {
     const uint64_t limit = parameter_get(world, id, BALANCER_WORKER_RLIMIT_NOFILE);
@@ -156,18 +143,20 @@ void nginx_load_settings(struct world *world, uint32_t id)
     uint64_t per_worker = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS),
              previous_max = n->room;
     limit_req_parse(parameter_text(world, id, BALANCER_LIMIT_REQ), &n->limit_req);
-    next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
-    if (n->next == 0 && parameter_get(world, id, BALANCER_PROGRAM) == BALANCER_NGINX)
-        n->next = NEXT_CONFIGURED | NEXT_ERROR | NEXT_TIMEOUT;
     n->is_active = balancer_is_nginx(world, id);
+    n->next = 0;
+    n->room = 0;
+    if (n->is_active) {
+        next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
+        if (n->next == 0)
+            n->next = NEXT_CONFIGURED | NEXT_ERROR | NEXT_TIMEOUT;
+        if (per_worker != UINT64_MAX)
+            n->room = per_worker * balancer_worker_count(world, id);
+    }
 
     n->max_files = 0;
     if (balancer_file_limit(world, id) != UINT64_MAX)
-        n->max_files =
-            balancer_file_limit(world, id) * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
-    n->room = per_worker == UINT64_MAX
-                  ? 0
-                  : per_worker * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+        n->max_files = balancer_file_limit(world, id) * balancer_worker_count(world, id);
     n->limits =
         n->limit_req.rate != 0 || n->room != 0 || parameter_get(world, id, BALANCER_LIMIT_CONN);
     for (uint32_t i = 1; previous_max == 0 && n->room != 0 && i <= b->fronts.used; i++)

@@ -57,8 +57,12 @@ static void package_generate_main(struct text *text, const struct world *world, 
     const uint64_t connections = package_limit(world, id, BALANCER_WORKER_CONNECTIONS);
     const uint64_t shutdown_ns = parameter_get(world, id, BALANCER_WORKER_SHUTDOWN_TIMEOUT);
     const uint64_t files = parameter_get(world, id, BALANCER_WORKER_RLIMIT_NOFILE);
-    text_printf(text, "user www-data;\nworker_processes %" PRIu64 ";\n",
-                parameter_get(world, id, BALANCER_WORKER_PROCESSES));
+    text_add(text, "user www-data;\nworker_processes ");
+    if (parameter_get(world, id, BALANCER_WORKER_PROCESSES) == 0)
+        text_add(text, "auto");
+    else
+        text_add_u64(text, balancer_worker_count(world, id));
+    text_add(text, ";\n");
     if (files != 0)
         text_printf(text, "worker_rlimit_nofile %" PRIu64 ";\n", files);
     if (shutdown_ns != 0)

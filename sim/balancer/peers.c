@@ -54,7 +54,7 @@ static void peer_set_options(struct balancer *b, uint32_t server, bool is_down, 
     if (backend->is_listed_down && !is_down)
         backend_join(b, backend);
     backend->is_listed_down = is_down;
-    backend->max_fails = max_fails;
+    backend->max_fails = b->nginx.is_active ? max_fails : 0;
     backend->fail_timeout_ns = fail_timeout_ns;
 }
 

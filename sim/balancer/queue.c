@@ -11,7 +11,11 @@ COLD void front_queue(struct world *world, uint32_t id, uint32_t front, uint32_t
     f->server = server;
     f->turn = ++b->queue_turn;
     b->queued++;
-    front_timer_start(world, id, front, parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
+
+    uint64_t timeout_ns = parameter_get(world, id, BALANCER_TIMEOUT_QUEUE);
+    if (timeout_ns == 0)
+        timeout_ns = parameter_get(world, id, BALANCER_TIMEOUT_CONNECT);
+    front_timer_start(world, id, front, timeout_ns);
 }
 
 static bool front_may_go(const struct world *world, uint32_t id, const struct front *f)

@@ -168,7 +168,8 @@ COLD void relay_tunnel(struct world *world, uint32_t id, uint32_t front)
     bool server_over = (k->flags & BACK_ENDED) != 0 && !to_client;
     if (passed)
         timeouts_await_data(world, id, front);
-    if (client_over && server_over) {
+    /* nginx does not keep a half-closed tunnel, so it closes both sides when either one ends. */
+    if ((client_over && server_over) || (b->nginx.is_active && (client_over || server_over))) {
         relay_end(world, id, front);
     } else if (client_over) {
         tcp_shutdown(world, k->socket, id);

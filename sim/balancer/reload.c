@@ -61,7 +61,7 @@ static void reload_retire_workers(struct world *world, uint32_t id)
 
     struct old_workers *workers = reload_workers_at(world, id, row);
     const uint64_t timeout_ns = parameter_get(world, id, BALANCER_WORKER_SHUTDOWN_TIMEOUT);
-    workers->processes = (uint32_t)parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    workers->processes = balancer_worker_count(world, id);
     workers->timeouts = b->nginx.timeouts;
     workers->deadline_ns = TIME_NEVER;
     if (timeout_ns != 0)

@@ -2,6 +2,7 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/net/tcp/tcp_tell.h"
 
+#define HAPROXY_TIMEOUT_CLIENT_NS      (50 * SECOND_NS) /* from Debian's haproxy.cfg */
 #define NGINX_KEEPALIVE_TIMEOUT_NS     (75 * SECOND_NS)
 #define NGINX_CLIENT_HEADER_TIMEOUT_NS (60 * SECOND_NS)
 
@@ -46,16 +47,19 @@ void timeouts_await_request(struct world *world, uint32_t id, uint32_t front)
 {
     const struct balancer *b = balancer_of(world, id);
     const struct front *f = front_at(world, b, front);
-    const uint64_t timeout_ns = parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT);
+    const bool is_first = (f->flags & FRONT_KEPT) == 0;
+    uint64_t timeout_ns = parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT);
 
-    if ((f->flags & FRONT_KEPT) == 0) {
-        if (b->nginx.is_active)
-            front_timer_start(world, id, front, NGINX_CLIENT_HEADER_TIMEOUT_NS);
-    } else if (f->old_workers != 0) {
-        front_timer_start(world, id, front, 0);
-    } else if (timeout_ns != UINT64_MAX) {
+    if (is_first && b->nginx.is_active)
+        timeout_ns = NGINX_CLIENT_HEADER_TIMEOUT_NS;
+    else if (f->old_workers != 0)
+        timeout_ns = 0;
+    else if (timeout_ns == UINT64_MAX && b->nginx.is_active)
+        timeout_ns = NGINX_KEEPALIVE_TIMEOUT_NS;
+    else if (timeout_ns == UINT64_MAX || (is_first && timeout_ns == 0))
+        timeout_ns = HAPROXY_TIMEOUT_CLIENT_NS;
+
+    /* `unlimited` is stored as a year, and needs no timer. */
+    if (timeout_ns != YEAR_NS)
         front_timer_start(world, id, front, timeout_ns);
-    } else if (b->nginx.is_active) {
-        front_timer_start(world, id, front, NGINX_KEEPALIVE_TIMEOUT_NS);
-    }
 }

@@ -40,8 +40,7 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint64_t reserved =
-        WORKER_RESERVED_CONNECTIONS * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    uint64_t reserved = WORKER_RESERVED_CONNECTIONS * balancer_worker_count(world, id);
     uint64_t used = reserved + b->connections - b->nginx.old_connections + b->nginx.upstreams;
     uint64_t limit = b->nginx.room;
     return (struct balancer_workers){used, limit, used + limit / SCARCE_DIVISOR >= limit};
@@ -83,8 +82,7 @@ bool workers_make_room(struct world *world, uint32_t id)
 uint64_t workers_free_files(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    const uint64_t reserved =
-        WORKER_RESERVED_FILES * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint64_t reserved = WORKER_RESERVED_FILES * balancer_worker_count(world, id);
     const uint64_t used = reserved + b->connections - b->nginx.old_connections + b->open_backs;
     if (b->nginx.max_files == 0)
         return UINT64_MAX;
@@ -111,7 +109,7 @@ uint64_t workers_free_connections(const struct world *world, uint32_t id)
 
 uint32_t nginx_worker_pid(const struct world *world, uint32_t id, uint32_t index)
 {
-    const uint32_t count = (uint32_t)parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint32_t count = balancer_worker_count(world, id);
     const uint32_t first = balancer_reloads(world, id) * count;
     const uint32_t forks = index < count ? first + index : first + count - 1 - index;
     /* The first hundred PIDs are left for the masters of later starts. */
@@ -138,7 +136,7 @@ static int64_t workers_count_pairs(uint64_t limit, uint64_t reserved)
 struct websocket_limits workers_websocket_limits(const struct world *world, uint32_t id)
 {
     const struct nginx *nginx = &balancer_of(world, id)->nginx;
-    const uint64_t workers = parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint64_t workers = balancer_worker_count(world, id);
     return (struct websocket_limits){
         workers_count_pairs(nginx->room, WORKER_RESERVED_CONNECTIONS * workers),
         workers_count_pairs(nginx->max_files, WORKER_RESERVED_FILES * workers)};

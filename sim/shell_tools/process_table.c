@@ -92,7 +92,7 @@ bool shell_worker_process(const struct world *world, uint32_t id, uint32_t index
 {
     if (!balancer_is_nginx(world, id) || index >= NGINX_WORKER_PIDS)
         return false;
-    const uint32_t current = (uint32_t)parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint32_t current = balancer_worker_count(world, id);
     const uint32_t total = current + balancer_old_workers(world, id);
     if (index >= total)
         return false;

@@ -373,15 +373,6 @@ bool spof_parts_full(struct error *error)
     return error_set(error, ERROR_SPOF_FULL, 0, GROUPED(SPOF_PARTS_MAX));
 }
 
-static bool has_default_track_script(const struct world *world)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
-        if (parameter_text(world, id, BALANCER_STANDBY)[0] != 0 &&
-            !parameter_is_written(world, id, BALANCER_TRACK_SCRIPT))
-            return true;
-    return false;
-}
-
 /* Opens the untouched run, and knows when parts are taken away. */
 static bool open_it(struct spof_try *try, struct error *error)
 {
@@ -422,7 +413,6 @@ static bool look_at_it(struct spof *spof, struct spof_try *try, struct error *er
         if (spof->count == SPOF_PARTS_MAX) /* there may be more: none is passed over in silence */
             there = spof_parts_full(error);
         spof->seed = world->seed;
-        spof->assumes_track_script = has_default_track_script(world);
         for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0 &&
                               spof->client_count < SPOF_CLIENTS_MAX;)
             memcpy(spof->clients[spof->client_count++], component_at(world, id)->name, NAME_BYTES);

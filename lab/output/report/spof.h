@@ -108,7 +108,6 @@ struct spof {
     uint64_t untouched; /* availability of the run that nobody touched, from the same time on */
     uint64_t worst_availability; /* of all parts; 100 % when there are none */
     uint64_t seed;
-    bool assumes_track_script; /* A balancer has a standby, and its track_script was not set. */
 };
 
 struct spof_options {

@@ -329,12 +329,6 @@ void spof_report(const struct spof *spof, struct text *text, enum language langu
                       "없을 때의 가용성은 "));
     percent_add(text, spof->untouched);
     text_add(text, tr(language, ".\n", "입니다.\n"));
-    if (spof->assumes_track_script)
-        text_add(
-            text,
-            tr(language,
-               "This assumes track_script=http. By default, keepalived has no such check.\n",
-               "track_script=http를 가정했습니다. keepalived 기본 설정에는 이 검사가 없습니다.\n"));
     spof_warning(text, spof, language);
     text_add(text, spof->faults ? "\n" : "");
     text_table_end(&table);

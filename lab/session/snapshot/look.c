@@ -461,15 +461,5 @@ bool look_is_booting(const struct look *look, const struct part *part)
 
 bool look_is_nginx(const struct look *look, const struct part *balancer)
 {
-    static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
-                                           "proxy_next_upstream"};
-    const uint64_t program = look_setting(look, balancer, "program");
-    if (program != BALANCER_AUTO)
-        return program == BALANCER_NGINX;
-
-    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
-        if (look_setting(look, balancer, settings[i]))
-            return true;
-    const uint64_t connections = look_setting(look, balancer, "worker_connections");
-    return connections != 0 && connections != UINT64_MAX;
+    return look_setting(look, balancer, "program") == BALANCER_NGINX;
 }

@@ -255,6 +255,11 @@ static void parse_haproxy_check_timeout(struct haproxy_reader *reader)
     haproxy_parse_duration(reader, 2, "timeout_check", &reader->proxy->check_timeout_ns);
 }
 
+static void parse_haproxy_queue_timeout(struct haproxy_reader *reader)
+{
+    haproxy_parse_duration(reader, 2, "timeout_queue", &reader->proxy->queue_timeout_ns);
+}
+
 static void parse_haproxy_tunnel_timeout(struct haproxy_reader *reader)
 {
     haproxy_parse_duration(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_timeout_ns);
@@ -301,6 +306,7 @@ static const struct {
                           {"timeout client", parse_haproxy_client_timeout},
                           {"clitimeout", parse_haproxy_client_timeout},
                           {"timeout check", parse_haproxy_check_timeout},
+                          {"timeout queue", parse_haproxy_queue_timeout},
                           {"timeout tunnel", parse_haproxy_tunnel_timeout},
                           {"option allbackups", parse_haproxy_allbackups},
                           {"server", haproxy_parse_server},
@@ -429,6 +435,7 @@ static void begin_proxy(struct haproxy_reader *reader, enum haproxy_section sect
                                   .server_timeout_ns = HAPROXY_UNSET,
                                   .tunnel_timeout_ns = HAPROXY_UNSET,
                                   .check_timeout_ns = HAPROXY_UNSET,
+                                  .queue_timeout_ns = HAPROXY_UNSET,
                                   .retries = HAPROXY_UNSET,
                                   .maxconn = HAPROXY_UNSET,
                                   .default_server = server};

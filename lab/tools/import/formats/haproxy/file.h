@@ -50,8 +50,8 @@ struct haproxy_proxy {
     enum haproxy_check check_type;
     char check_uri[HAPROXY_NAME]; /* The health check URI for HAPROXY_CHECK_HTTP. */
     uint64_t connect_timeout_ns, client_timeout_ns, server_timeout_ns, tunnel_timeout_ns,
-        check_timeout_ns, retries, maxconn; /* Each may be HAPROXY_UNSET. */
-    struct haproxy_server default_server;   /* The default-server settings. */
+        check_timeout_ns, queue_timeout_ns, retries, maxconn; /* Each may be HAPROXY_UNSET. */
+    struct haproxy_server default_server;                     /* The default-server settings. */
     struct haproxy_server *servers;
     struct haproxy_route *routes;
     uint32_t server_count, route_count;

@@ -182,8 +182,8 @@ static void write_check_settings(struct maker *builder, const struct haproxy_pro
     else if (backend->check_type == HAPROXY_CHECK_HTTP && backend->check_uri[0] == '/' &&
              !strpbrk(backend->check_uri, "\"\\ "))
         fprintf(to, " httpchk=\"%s\"", backend->check_uri);
-    else
-        fputs(backend->check_type == HAPROXY_CHECK_HTTP ? " httpchk=/" : " httpchk=no", to);
+    else if (backend->check_type == HAPROXY_CHECK_HTTP)
+        fputs(" httpchk=/", to);
 }
 
 static void write_ring_settings(struct maker *builder, const struct haproxy_proxy *backend)
@@ -197,8 +197,9 @@ static void write_ring_settings(struct maker *builder, const struct haproxy_prox
                               "the simulated ring numbers the servers from 1",
                               "시뮬레이션하는 링은 서버 번호를 1부터 매깁니다");
     }
-    fprintf(builder->balancers, " policy=consistent server_ids=%s",
-            has_all_ids ? "fixed" : "position");
+    fputs(" policy=consistent", builder->balancers);
+    if (has_all_ids)
+        fputs(" server_ids=fixed", builder->balancers);
 }
 
 /* Without `timeout tunnel`, the shorter of the client's and the server's timeouts closes an idle
@@ -230,17 +231,28 @@ static void write_balancer_settings(struct maker *builder, const struct haproxy_
         fprintf(to, " policy=%s", backend->policy);
     write_check_settings(builder, backend, serves_redis);
     add_count(to, "retries", backend->retries);
-    fprintf(to, " redispatch=%s", backend->redispatch ? "yes" : "no");
+    if (backend->redispatch)
+        fputs(" redispatch=yes", to);
     /* Without `timeout connect`, the kernel gives up after a little over two minutes. */
     add_time(to, "timeout_connect",
              backend->connect_timeout_ns == HAPROXY_UNSET ? 180 * SECOND_NS
                                                           : backend->connect_timeout_ns);
+    /* The lab has Debian's timeouts, whereas a file that omits one has no limit. */
+    if (backend->server_timeout_ns == HAPROXY_UNSET)
+        fputs(" timeout_server=off", to);
     add_time(to, "timeout_server", backend->server_timeout_ns);
+    add_time(to, "timeout_queue", backend->queue_timeout_ns);
     add_time(to, "timeout_tunnel", haproxy_tunnel_timeout_ns(frontend, backend));
     add_count(to, "maxconn", maxconn);
-    if (!backend->tcp && !serves_redis)
-        /* This corresponds to pool-purge-delay. */
-        fprintf(to, " keepalive_timeout=5s%s", frontend->tls ? "" : " tls=no");
+    if (backend->tcp || serves_redis)
+        return;
+
+    if (frontend->client_timeout_ns == HAPROXY_UNSET || frontend->client_timeout_ns == 0)
+        fputs(" client_keepalive_timeout=unlimited", to);
+    else
+        add_time(to, "client_keepalive_timeout", frontend->client_timeout_ns);
+    if (!frontend->tls)
+        fputs(" tls=no", to);
 }
 
 /* Writes the per-server settings, which are applied through the balancer's admin socket. */

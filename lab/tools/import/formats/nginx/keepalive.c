@@ -99,6 +99,7 @@ void nginx_write_keepalive(FILE *to, const struct nginx_route *route, const stru
     const struct nginx_settings *settings = &route->settings;
     switch (settings_for_app(*settings, app).reuse) {
     case NGINX_REUSED:
+        fputs(" keepalive=yes", to);
         plan_write_setting(to, "keepalive_timeout", max_u64(settings->keepalive_ns, MS_NS),
                            UNIT_DURATION);
         plan_write_setting(to, "keepalive_requests",
@@ -108,10 +109,9 @@ void nginx_write_keepalive(FILE *to, const struct nginx_route *route, const stru
                            min_u64(settings->keepalive, NGINX_MAX_COUNT), UNIT_COUNT);
         break;
     case NGINX_CLOSED_BY_SERVER:
-        fputs(" keepalive=no", to);
         break;
     case NGINX_CLOSED_BY_NGINX:
-        fputs(" keepalive=no close=balancer", to);
+        fputs(" close=balancer", to);
         break;
     }
 }

@@ -147,7 +147,8 @@ static void write_next_upstream(FILE *to, const struct nginx_site *site,
             site, nginx_conf_find_for_pass(&site->file.conf, settings->pass, "next_upstream"));
         arguments = "error timeout";
     }
-    fprintf(to, " proxy_next_upstream=\"%s\"", arguments);
+    if (strcmp(arguments, "error timeout") != 0)
+        fprintf(to, " proxy_next_upstream=\"%s\"", arguments);
     if (settings->next_upstream_tries != 0)
         plan_write_setting(to, "proxy_next_upstream_tries",
                            min_u64(settings->next_upstream_tries, NGINX_MAX_TRIES), UNIT_COUNT);
@@ -155,14 +156,12 @@ static void write_next_upstream(FILE *to, const struct nginx_site *site,
 
 static void write_worker_limits(FILE *to, const struct nginx_settings *settings)
 {
-    /* For `auto`, the host is assumed to have two cores. */
-    const uint64_t processes = settings->worker_processes ? settings->worker_processes : 2;
     plan_write_setting(to, "worker_connections",
                        min_u64(max_u64(settings->worker_connections, 4), NGINX_MAX_CONNECTIONS),
                        UNIT_COUNT);
-    if (processes > 1)
-        plan_write_setting(to, "worker_processes", min_u64(processes, NGINX_MAX_WORKERS),
-                           UNIT_COUNT);
+    if (settings->worker_processes != 0)
+        plan_write_setting(to, "worker_processes",
+                           min_u64(settings->worker_processes, NGINX_MAX_WORKERS), UNIT_COUNT);
     if (settings->worker_rlimit_nofile != 0)
         plan_write_setting(to, "worker_rlimit_nofile",
                            min_u64(settings->worker_rlimit_nofile, NGINX_MAX_COUNT), UNIT_COUNT);

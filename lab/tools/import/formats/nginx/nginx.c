@@ -65,8 +65,6 @@ static void write_nginx_backends(FILE *to, const struct backends *backends)
     for (uint32_t i = 0; i < backends->count; i++)
         if (backends->servers[i]->backup)
             fprintf(to, "%s%s", backups++ ? "," : " backup=", backends->names[i]);
-    if (backups > 1)
-        fputs(" allbackups=yes", to);
     for (uint32_t i = 0; i < backends->count; i++)
         if (backends->servers[i]->down)
             fprintf(to, "%s%s", down++ ? "," : " down=", backends->names[i]);
@@ -75,7 +73,8 @@ static void write_nginx_backends(FILE *to, const struct backends *backends)
 static void write_failure_settings(FILE *to, const struct backends *backends)
 {
     const struct nginx_server *first = backends->servers[0];
-    plan_write_setting(to, "max_fails", first->max_fails, UNIT_COUNT);
+    if (first->max_fails != 1)
+        plan_write_setting(to, "max_fails", first->max_fails, UNIT_COUNT);
     if (first->fail_timeout_ns != 10 * SECOND_NS)
         plan_write_setting(to, "fail_timeout", first->fail_timeout_ns, UNIT_DURATION);
 
@@ -112,7 +111,9 @@ static void write_nginx_settings(FILE *to, const struct nginx_builder *builder,
         fputs(" mode=tcp", to);
     if (settings->policy)
         fprintf(to, " policy=%s", settings->policy);
-    fputs(" check=no", to);
+    fputs(" program=nginx", to);
+    if (builder->is_container)
+        fputs(NGINX_CONTAINER_NOFILE, to);
     write_failure_settings(to, backends);
     if (settings->is_stream)
         write_stream_retries(to, settings, backends->count);

@@ -149,6 +149,9 @@ void nginx_write_keepalive(FILE *to, const struct nginx_route *route, const stru
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 
+/* A container inherits Docker's open file limit instead of systemd's 1,024. */
+#define NGINX_CONTAINER_NOFILE " nofile=1048576"
+
 struct nginx_builder {
     const struct nginx_site *site;
     const char *name; /* The name of the first balancer. */
@@ -160,6 +163,7 @@ struct nginx_builder {
     /* Writes the line for nginx's host. It is called at most once. */
     void (*write_host)(void *user, char name[PLAN_NAME_BYTES]);
     void *user;
+    bool is_container;
     struct nginx_app app; /* `list_components` may fill this in for the current route. */
     char host[PLAN_NAME_BYTES];
     char entry_points[NGINX_MAX_ENTRY_POINTS][PLAN_NAME_BYTES];

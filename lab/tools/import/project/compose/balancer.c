@@ -4,6 +4,7 @@
  */
 #include <stdlib.h>
 
+#include "lab/tools/import/formats/nginx/nginx.h"
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/project/compose/world.h"
 
@@ -23,20 +24,14 @@ void compose_add_extra_balancer(struct compose_service *service, const char *nam
     service->extra_balancers[service->extra_balancer_count++].workload = workload;
 }
 
+/* The address of a service is not a proxy, so it must not have HAProxy's read timeout. */
+#define ADDRESS_WITHOUT_TIMEOUTS " timeout_server=off"
+
 static bool is_web(const struct compose_service *service)
 {
     bool serves =
         service->type == PART_SERVER || (service->type == PART_BALANCER && !service->is_balancer);
     return service->component_count > 0 && serves && service->workload && !service->background;
-}
-
-/* Returns the default balancer settings. After an error, nginx tries another server and avoids
- * the failed one for 10 s (max_fails=1). */
-static const char *default_balancer_settings(const struct compose_service *service)
-{
-    bool haproxy = compose_is_haproxy(service);
-    return haproxy ? "redispatch=no httpchk=no keepalive_timeout=5s"
-                   : "check=no max_fails=1 timeout_connect=1min timeout_server=1min";
 }
 
 /* Writes one balancer for all services that are equivalent to `first`. Returns the number of
@@ -64,7 +59,10 @@ static unsigned write_group_balancer(struct compose *compose, struct compose_ser
             count++;
         }
     }
-    fprintf(to, " %s\n", default_balancer_settings(service));
+    /* The nginx.conf of the official image allows 1,024 connections. */
+    if (!compose_is_haproxy(service))
+        fputs(" program=nginx worker_connections=1024" NGINX_CONTAINER_NOFILE, to);
+    fputc('\n', to);
     return count;
 }
 
@@ -164,7 +162,10 @@ void compose_pods_make(struct compose *compose, struct compose_service *service)
     snprintf(candidate, sizeof candidate, "%.27s-svc", service->names[0]);
     plan_name(compose->plan, service->address, candidate, "service");
     begin_hidden_component(compose, "balancer", service->address);
-    fprintf(compose->world, " to=%s check=no retries=0\n", service->names[0]);
+    fprintf(compose->world,
+            " to=%s check=no retries=0" ADDRESS_WITHOUT_TIMEOUTS
+            " client_keepalive_timeout=unlimited keepalive_timeout=off\n",
+            service->names[0]);
     if (!service->pod->autoscaler[0])
         return;
     snprintf(candidate, sizeof candidate, "%.27s-hpa", service->names[0]);
@@ -185,5 +186,5 @@ void compose_replica_balancer_make(struct compose *compose, struct compose_servi
     fputs(" to=", to);
     for (uint32_t i = 0; i < service->component_count; i++)
         fprintf(to, "%s%s", i > 0 ? "," : "", service->names[i]);
-    fputs(" mode=tcp httpchk=no\n", to);
+    fputs(" mode=tcp redispatch=yes" ADDRESS_WITHOUT_TIMEOUTS "\n", to);
 }

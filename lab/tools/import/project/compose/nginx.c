@@ -192,7 +192,8 @@ bool compose_nginx_make(struct compose *compose, struct compose_service *service
                                     .name = name,
                                     .list_components = find_nginx_backends,
                                     .write_host = machine_make,
-                                    .user = &container};
+                                    .user = &container,
+                                    .is_container = true};
     if (!service->nginx)
         return false;
     container.app = &builder.app;
