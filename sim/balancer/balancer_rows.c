@@ -64,7 +64,7 @@ const struct parameter balancer_parameters[] = {
          "백엔드의 다음 데이터를 기다리는 최대 시간. 응답 헤더를 받기 전에 초과하면 504를 "
          "반환합니다. 유휴 WebSocket과 mode=tcp 커넥션에도 적용됩니다. nginx의 기본값은 60s입니다"},
     [BALANCER_MAXCONN] =
-        {"maxconn", UNIT_COUNT, 1, 10000000, "262120", "unlimited=max", true,
+        {"maxconn", UNIT_COUNT, 1, 10000000, "262129", "unlimited=max", true,
          "Maximum client connections. Further connections wait in the accept queue. HAProxy "
          "derives its default from systemd's limit of 524,288 open files, and nginx has no such "
          "limit",
