@@ -29,7 +29,7 @@ static struct world *nginx_generated_world(void)
     plain_say(world, "machine b");
     plain_say(world, "machine phones");
     plain_say(world, "add server app-1 on b stack=tomcat port=8080 websocket=yes");
-    plain_say(world, "add balancer web on a to=app-1 check=no worker_connections=768 nofile=1024");
+    plain_say(world, "add balancer web on a to=app-1 program=nginx worker_processes=1");
     return world;
 }
 
@@ -241,11 +241,19 @@ static void quit_waits_for_websockets_but_stop_does_not(void **unused)
 static void generated_files_keep_the_settings(void **unused)
 {
     (void)unused;
-    static const char *const settings[][2] = {
-        {"to", "app-1,app-2"},    {"weights", "3,1"},          {"backup", "app-2"},
-        {"down", "app-1"},        {"server_max_fails", "2,0"}, {"policy", "consistent"},
-        {"timeout_server", "5s"}, {"timeout_tunnel", "20s"},   {"keepalive_connections", "16"},
-        {"ws_host", "other"},     {"proxy_buffering", "no"},   {"worker_shutdown_timeout", "3s"}};
+    static const char *const settings[][2] = {{"keepalive", "yes"},
+                                              {"to", "app-1,app-2"},
+                                              {"weights", "3,1"},
+                                              {"backup", "app-2"},
+                                              {"down", "app-1"},
+                                              {"server_max_fails", "2,0"},
+                                              {"policy", "consistent"},
+                                              {"timeout_server", "5s"},
+                                              {"timeout_tunnel", "20s"},
+                                              {"keepalive_connections", "16"},
+                                              {"ws_host", "other"},
+                                              {"proxy_buffering", "no"},
+                                              {"worker_shutdown_timeout", "3s"}};
     const size_t count = sizeof settings / sizeof *settings;
     struct world *world = nginx_generated_world();
     char line[100];

@@ -184,7 +184,7 @@ static void without_retries_a_third_fails(void **unused)
 static void redispatch_hides_it(void **unused)
 {
     (void)unused;
-    struct world *world = one_dies("retries=3 redispatch=yes", "rate=20/s");
+    struct world *world = one_dies("retries=3 redispatch=yes httpchk=/", "rate=20/s");
     between(world, "users.refused", 0, 1); /* one that was under way: 502 */
     between(world, "lb.redispatched", 22, 45);
     assert_int_equal(plain_metric(world, "lb.redispatched"), plain_metric(world, "lb.retries"));
@@ -201,7 +201,7 @@ static void the_same_server_again_costs_three_seconds(void **unused)
     between(world, "users.latency_max", 0, 300 * MS_NS);
     same(world, "lb.redispatched", 0);
     plain_close(world);
-    world = one_dies("retries=3 redispatch=no inter=1h", "rate=max think=50ms timeout=30s");
+    world = one_dies("retries=3 timeout_connect=1s inter=1h", "rate=max think=50ms timeout=30s");
     between(world, "users.refused", 4, 6); /* nobody takes it out */
     plain_close(world);
     world = one_dies("retries=3 redispatch=no inter=1h timeout_connect=200ms",
@@ -230,7 +230,7 @@ static void the_same_silent_server_costs_four_seconds(void **unused)
 static void a_black_hole_costs_a_second_each(void **unused)
 {
     (void)unused;
-    struct world *world = balanced("", "rate=20/s timeout=10s");
+    struct world *world = balanced("redispatch=yes timeout_connect=1s", "rate=20/s timeout=10s");
     plain_run_ms(world, 5100);
     plain_say(world, "isolate app-b");
     plain_run_ms(world, 15000);
@@ -426,7 +426,7 @@ static struct world *chatting(const char *words)
 static void websockets_go_through(void **unused)
 {
     (void)unused;
-    static const char *const modes[] = {"mode=http", "mode=tcp"};
+    static const char *const modes[] = {"mode=http redispatch=yes", "mode=tcp redispatch=yes"};
     for (unsigned i = 0; i < 2; i++) {
         struct world *world = chatting(modes[i]);
         same(world, "users.connections", 30);

@@ -1,6 +1,7 @@
 /* Tests a balancer with nginx's limits and its rule for trying the next server. */
 #include <stdlib.h>
 
+#include "sim/balancer/nginx.h"
 #include "sim/balancer/balancer.h"
 #include "tests/unit/fixtures/balancer_fixture.h"
 
@@ -47,7 +48,9 @@ static void the_same_requests_are_refused_as_by_nginx(void **unused)
     fclose(file);
     assert_int_equal(rows, ROWS);
     struct world *world = open_large_world(ROWS);
-    plain_say(world, "add balancer lb on edge-1 to=a limit_req=\"rate=10r/s burst=5 nodelay\"");
+    plain_say(
+        world,
+        "add balancer lb on edge-1 to=a program=nginx limit_req=\"rate=10r/s burst=5 nodelay\"");
     for (unsigned i = 0; i < ROWS; i++) {
         run_more_ms(world, at_ms[i] - at_ms[i > 0 ? i - 1 : 0]);
         snprintf(line, sizeof line, "add client c%u on users-1 to=lb op=http rate=max count=1", i);
@@ -153,13 +156,23 @@ static void the_next_server_is_tried_as_configured(void **unused)
     }
 }
 
+/* `nginx -t` fails on both. */
+static void a_burst_or_delay_of_zero_is_refused(void **unused)
+{
+    (void)unused;
+    struct limit_req limit;
+    assert_true(limit_req_parse("rate=10r/s burst=2 delay=1", &limit));
+    assert_false(limit_req_parse("rate=10r/s burst=0", &limit));
+    assert_false(limit_req_parse("rate=10r/s burst=2 delay=0", &limit));
+}
+
 static void idle_connections_make_room_for_new_ones(void **unused)
 {
     (void)unused;
     struct world *world = balanced("check=no", "people=100 rate=100/s count=100");
     run_more_ms(world, 2000);
     assert_true(plain_metric(world, "lb.connections") > 32);
-    plain_say(world, "set lb worker_connections=32");
+    plain_say(world, "set lb worker_connections=32 worker_processes=1");
     plain_say(world, "add client later on users-1 to=lb op=http people=50 rate=10/s count=40");
     run_more_ms(world, 9000);
     assert_true(plain_metric(world, "lb.connections") <= 30);
@@ -174,9 +187,9 @@ static void the_round_robin_has_the_order_of_nginx(void **unused)
     static const struct {
         const char *settings, *order;
     } cases[] = {
-        {"program=nginx check=no weights=5,1,2", "acaabacaacaabacaacaa"},
-        {"program=nginx check=no weights=3,1,2", "cbcccbcccbcccbcccbcc"},
-        {"program=nginx check=no weights=6,1,2 server_max_fails=3", "cbcccbccbccbccbccbcc"},
+        {"program=nginx weights=5,1,2", "acaabacaacaabacaacaa"},
+        {"program=nginx weights=3,1,2 max_fails=0", "cbcccbcccbcccbcccbcc"},
+        {"program=nginx weights=6,1,2 server_max_fails=3", "cbcccbccbccbccbccbcc"},
     };
     (void)unused;
     for (unsigned i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -224,8 +237,8 @@ static void reloads_and_faults_leak_no_connection(void **unused)
     for (uint64_t seed = 1; seed <= 8; seed++) {
         struct stream random = stream_of(seed, "lb", "commands");
         struct world *world =
-            balanced("program=nginx check=no max_fails=1 fail_timeout=1s timeout_server=700ms "
-                     "timeout_tunnel=1min worker_connections=40",
+            balanced("program=nginx keepalive=yes fail_timeout=1s timeout_server=700ms "
+                     "timeout_tunnel=1min worker_connections=40 worker_processes=1",
                      "rate=10/s connections=5 timeout=2s");
         const uint32_t id = component_find(world, "lb");
         plain_say(world, "link users-1 edge-1 bandwidth=50Mbit");
@@ -260,6 +273,7 @@ int main(void)
         cmocka_unit_test(a_refusal_has_its_status_and_keeps_the_connection),
         cmocka_unit_test(a_client_that_times_out_frees_its_slot),
         cmocka_unit_test(the_next_server_is_tried_as_configured),
+        cmocka_unit_test(a_burst_or_delay_of_zero_is_refused),
         cmocka_unit_test(idle_connections_make_room_for_new_ones),
         cmocka_unit_test(the_round_robin_has_the_order_of_nginx),
         cmocka_unit_test(reloads_and_faults_leak_no_connection),

@@ -16,7 +16,7 @@ struct retry_case {
 static void check_request(const struct retry_case *retry_case, const char *command)
 {
     char line[200];
-    snprintf(line, sizeof line, "check=no %s", retry_case->balancer);
+    snprintf(line, sizeof line, "check=no redispatch=yes %s", retry_case->balancer);
     struct world *world = balanced(line, "");
     for (const char *name = retry_case->dead_servers; *name != 0; name++) {
         snprintf(line, sizeof line, "kill %c", *name);

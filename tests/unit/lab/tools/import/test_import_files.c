@@ -36,11 +36,12 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
     assert_line("add server web1 on web1-host");
     assert_line("add balancer www on haproxy-1 to=web1,web2,old weights=3,1,1 backup=old "
                 "policy=leastconn inter=3s "
-                "fall=2 httpchk=\"/health\" redispatch=no timeout_connect=5s timeout_server=1min "
-                "maxconn=4000 keepalive_timeout=5s tls=no");
+                "fall=2 httpchk=\"/health\" timeout_connect=5s timeout_server=1min "
+                "maxconn=4000 client_keepalive_timeout=unlimited tls=no");
     assert_line("tell www set maxconn server web2 32");
-    assert_line("add balancer api on haproxy-1 to=api1 inter=3s httpchk=no redispatch=yes "
-                "timeout_connect=5s timeout_server=1min maxconn=4000 keepalive_timeout=5s tls=no");
+    assert_line("add balancer api on haproxy-1 to=api1 inter=3s redispatch=yes "
+                "timeout_connect=5s timeout_server=1min maxconn=4000 "
+                "client_keepalive_timeout=unlimited tls=no");
     assert_line("#    10  acl                          not simulated: request rules; all requests "
                 "are handled the same way");
     assert_line("#    21  server api1: ssl verify      these server options are not simulated");
@@ -73,7 +74,7 @@ static void a_tcp_backend_is_imported_as_redis(void **unused)
     assert_line("add store r2 on r2-host replicaof=r1");
     assert_line("add balancer redis on haproxy-1 to=r1,r2 backup=r2 mode=tcp inter=1s "
                 "tcp_check=role:master "
-                "redispatch=no timeout_connect=3min");
+                "timeout_connect=3min timeout_server=off");
     assert_line("#   add client orders on app to=redis op=set rate=200/s start=5s");
 }
 
@@ -99,9 +100,10 @@ static void differences_in_haproxy_retries_are_explained(void **unused)
                                "  option redispatch 1\n  server x 10.0.0.1:80\n",
                                ""),
                      0);
-    assert_line("add balancer a on haproxy-1 to=x policy=consistent server_ids=position check=no "
-                "redispatch=yes "
-                "timeout_connect=3min keepalive_timeout=5s tls=no");
+    assert_line(
+        "add balancer a on haproxy-1 to=x policy=consistent check=no "
+        "redispatch=yes "
+        "timeout_connect=3min timeout_server=off client_keepalive_timeout=unlimited tls=no");
     assert_line("#     4  option redispatch            the interval is not simulated; with a "
                 "cookie, the last retry goes to another server");
 }
@@ -109,19 +111,20 @@ static void differences_in_haproxy_retries_are_explained(void **unused)
 static void the_haproxy_hash_ring_uses_the_server_ids(void **unused)
 {
     (void)unused;
-    static const char *const cases[][3] = {{"id 1", "id 2", "server_ids=fixed"},
-                                           {"id 10", "id 20", "server_ids=fixed"},
-                                           {"id 1", "", "server_ids=position"}};
+    static const char *const cases[][3] = {{"id 1", "id 2", " server_ids=fixed"},
+                                           {"id 10", "id 20", " server_ids=fixed"},
+                                           {"id 1", "", ""}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char file[200], line[200];
+        char file[200], line[240];
         snprintf(file, sizeof file,
                  "listen a\n  balance source\n  hash-type consistent\n"
                  "  server x 10.0.0.1:80 %s\n  server y 10.0.0.2:80 %s\n",
                  cases[i][0], cases[i][1]);
-        snprintf(line, sizeof line,
-                 "add balancer a on haproxy-1 to=x,y policy=consistent %s check=no redispatch=no "
-                 "timeout_connect=3min keepalive_timeout=5s tls=no",
-                 cases[i][2]);
+        snprintf(
+            line, sizeof line,
+            "add balancer a on haproxy-1 to=x,y policy=consistent%s check=no "
+            "timeout_connect=3min timeout_server=off client_keepalive_timeout=unlimited tls=no",
+            cases[i][2]);
         assert_int_equal(import_as("haproxy.cfg", file, ""), 0);
         assert_line(line);
     }
@@ -160,8 +163,8 @@ static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
     assert_line("machine web-1-host ram=512MiB");
     assert_line("add server web-2 on web-2-host calls=db,cache calls_op=update,get heap=128MiB "
                 "restart=always restart_by=docker");
-    assert_line("add balancer proxy on proxy-host to=web-1,web-2 check=no max_fails=1 "
-                "timeout_connect=1min timeout_server=1min restart_by=docker");
+    assert_line("add balancer proxy on proxy-host to=web-1,web-2 program=nginx "
+                "worker_connections=1024 nofile=1048576 restart_by=docker");
     assert_line("add client visitors on users to=proxy op=http rate=200/s");
 }
 
@@ -351,8 +354,9 @@ static void a_mounted_haproxy_cfg_resolves_to_compose_services(void **unused)
                                "  cache: {image: redis}\n",
                                "--with-client > my.lab; cat my.lab"),
                      0);
-    assert_line("add balancer lb on lb-host to=web-1,web-2 policy=leastconn check=no redispatch=no "
-                "timeout_connect=3min keepalive_timeout=5s tls=no restart_by=docker");
+    assert_line("add balancer lb on lb-host to=web-1,web-2 policy=leastconn check=no "
+                "timeout_connect=3min timeout_server=off client_keepalive_timeout=unlimited tls=no "
+                "restart_by=docker");
     assert_non_null(strstr(output, "\nadd balancer redis on lb-host to=cache mode=tcp "));
     assert_line("# haproxy.cfg:");
     assert_line("#     5  web3                         already a backend of this load balancer");

@@ -123,10 +123,11 @@ static void nginx_uses_the_values_from_its_config_file(void **unused)
 {
     (void)unused;
     static const char values[] =
-        " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s "
+        " to=a,b weights=3,1 policy=hash program=nginx max_fails=5 fail_timeout=30s "
         "server_max_fails=5,1 server_fail_timeout=30s,10s "
-        "timeout_connect=5s timeout_server=5min keepalive=no proxy_next_upstream=\"error timeout\" "
-        "worker_connections=512 http_host=other ws_host=other ws_upgrade=no ws_connection=no";
+        "timeout_connect=5s timeout_server=5min "
+        "worker_connections=512 worker_processes=1 http_host=other ws_host=other ws_upgrade=no "
+        "ws_connection=no";
     import_sample("09-nginx/nginx.conf");
     assert_output_has(values);
     assert_output_has("ws_connection=no\n");
@@ -161,13 +162,12 @@ static void nginx_follows_includes_and_its_dockerfile(void **unused)
     (void)unused;
     import_sample("edge/compose.yaml");
     assert_output_has("add balancer edge on edge-host to=one,two,spare backup=spare down=two "
-                      "policy=leastconn check=no "
+                      "policy=leastconn program=nginx nofile=1048576 "
                       "max_fails=3 ");
-    assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 "
-                "timeout_connect=1min timeout_server=5s keepalive=no close=balancer "
-                "proxy_next_upstream=\"error timeout\" "
+    assert_line("add balancer edge-api on edge-host to=api program=nginx nofile=1048576 "
+                "timeout_connect=1min timeout_server=5s close=balancer "
                 "worker_connections=1024 worker_processes=2 restart_by=docker");
-    assert_output_has("add balancer inner on inner-host to=api check=no max_fails=1 "
+    assert_output_has("add balancer inner on inner-host to=api program=nginx nofile=1048576 "
                       "timeout_connect=500ms ");
     assert_output_has(" to=edge-api op=http");
     assert_output_lacks(" to=one op=http");
@@ -204,12 +204,12 @@ static void nginx_forwards_the_headers_of_its_websocket_location(void **unused)
 {
 #define UPGRADE "proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;"
     static const char *const cases[][2] = {
-        {UPGRADE "include proxy_params;\nlocation / { proxy_pass http://a; }", "=512\n"},
+        {UPGRADE "include proxy_params;\nlocation / { proxy_pass http://a; }", "processes=1\n"},
         {UPGRADE "\nlocation / { proxy_pass http://a; include proxy_params; }",
-         "=512 ws_upgrade=no ws_connection=no\n"},
+         "processes=1 ws_upgrade=no ws_connection=no\n"},
         {"include proxy_params;\nlocation / { proxy_pass http://a; }\n"
          "location /ws { proxy_pass http://a;" UPGRADE "}",
-         "=512 ws_host=other\n"},
+         "processes=1 ws_host=other\n"},
         {"location / { proxy_pass http://a; include absent.conf; }", "Assumed: ws_upgrade="},
     };
     (void)unused;
@@ -324,9 +324,8 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "redis_client=lettuce port=8080 heap=256MiB initial_heap=64MiB restart=on-failure "
         "restart_by=docker MaximumRetryCount=3");
     assert_output_has(
-        "add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 "
-        "timeout_connect=1min timeout_server=90s keepalive=no proxy_next_upstream=\"error "
-        "timeout\" "
+        "add balancer proxy on proxy-host to=app-1,app-2 program=nginx nofile=1048576 "
+        "timeout_connect=1min timeout_server=90s "
         "worker_connections=512 ");
     assert_output_has("flyway                       a one-off job");
     assert_output_has("shared_buffers               not simulated");
