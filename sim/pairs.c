@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
-#include "sim/engine/parameter_number.h"
 #include "sim/route/route.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/net/link.h"
@@ -73,8 +72,8 @@ static int find_in_spring(const struct kind *kind, const char *key)
         if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0) {
             int row = parameter_find(kind, key + strlen(prefixes[i]));
             /* Tomcat's connection-timeout, for example, is not HikariCP's. */
-            bool is_pool = kind == catalog[KIND_SERVER] && row >= SERVER_POOL;
-            return i > 0 && is_pool ? -1 : row;
+            bool is_client = kind == catalog[KIND_SERVER] && row >= SERVER_RETRY_ATTEMPTS;
+            return i > 0 && is_client ? -1 : row;
         }
     /* The instance's name is ignored, because a component has one policy for all of its calls. */
     bool is_policy = strncmp(key, "resilience4j.", 13) == 0 && !strstr(key, ".timelimiter.");
@@ -386,7 +385,7 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
         if (pairs->unset[i])
             component_at(world, id)->written[i / 64] &= ~(UINT64_C(1) << i % 64);
         bool words = kind->parameters[i].unit == UNIT_TEXT;
-        trace(world, id, TRACE_SET, parameter_number(world, id, i),
+        trace(world, id, TRACE_SET, i,
               words ? words_digest(string_at(world, (ref)pairs->values[i])) : pairs->values[i]);
         if (runs && kind->changed && i < restart_first_row(kind))
             kind->changed(world, id, i);
@@ -443,8 +442,10 @@ static void copies_put(struct world *world, struct fleet *fleet, struct pairs *p
 
 bool parameter_is_preset(const struct world *world, uint32_t id, unsigned parameter)
 {
-    for (const struct preset *row = component_kind(world, id)->presets; row && row->choice != 0; row++)
-        if (row->sets == parameter && row->value == parameter_get_configured(world, id, parameter) &&
+    for (const struct preset *row = component_kind(world, id)->presets; row && row->choice != 0;
+         row++)
+        if (row->sets == parameter &&
+            row->value == parameter_get_configured(world, id, parameter) &&
             row->choice == parameter_get_configured(world, id, row->parameter))
             return true;
     return false;

@@ -12,7 +12,7 @@
 struct pairs {
     uint64_t values[PARAMETERS_MOST]; /* by the kind's row */
     bool given[PARAMETERS_MOST];
-    bool unset[PARAMETERS_MOST]; /* It was given as PARAMETER_UNSET. */
+    bool unset[PARAMETERS_MOST];  /* It was given as PARAMETER_UNSET. */
     bool preset[PARAMETERS_MOST]; /* A choice among the pairs has given it. */
 };
 
@@ -21,7 +21,8 @@ bool pairs_read(struct world *world, const struct kind *kind, const struct comma
                 unsigned first, struct pairs *pairs, struct error *error);
 /* Adds what the choices among the pairs set besides (struct preset). */
 void pairs_preset(const struct kind *kind, struct pairs *pairs);
-/* Whether the parameter has the value that one of the component's choices, such as stack=, gave it. */
+/* Whether the parameter has the value that one of the component's choices, such as stack=, gave it.
+ */
 bool parameter_is_preset(const struct world *world, uint32_t id, unsigned parameter);
 /* Of a client: to= without op= adds the operation that its target understands (sim/build.c). */
 void operation_fit(struct world *world, struct pairs *pairs);

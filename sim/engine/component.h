@@ -191,7 +191,7 @@ struct kind {
     const struct old_name *old_names;       /* ends with a NULL name; may be NULL */
     bool (*takes_list)(unsigned parameter); /* 1s,200ms: see parameter_item; may be NULL */
     const struct metric *metrics;
-    const struct preset *presets;                 /* may be NULL */
+    const struct preset *presets; /* may be NULL */
     /* Whether the user's own value stays when `set` applies another preset.  May be NULL. */
     bool (*outlives_preset)(unsigned parameter);
     const char *(*metric_named)(unsigned metric); /* "a|b|c" of one of UNIT_CHOICE; may be NULL */

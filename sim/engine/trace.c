@@ -5,7 +5,6 @@
 
 #include "sim/engine/hot.h"
 #include "sim/engine/names.h"
-#include "sim/engine/parameter_number.h"
 
 __extension__ typedef unsigned __int128 u128;
 
@@ -138,11 +137,9 @@ static void parameter_words(struct text *text, const struct world *world,
 {
     const struct component *component = component_at(world, record->who);
     const struct kind *kind = catalog[component->kind];
-    unsigned index = 0, count = kind ? kind->parameter_count : 0;
-    while (index < count && parameter_number(world, record->who, index) != record->a)
-        index++;
-    if (index == count)
+    if (kind == NULL || record->a >= kind->parameter_count)
         return;
+    const unsigned index = (unsigned)record->a;
     const struct parameter *row = &kind->parameters[index];
     text_add(text, row->name);
     text_add_char(text, ' ');

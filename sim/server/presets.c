@@ -174,7 +174,15 @@ const struct preset server_presets[] = {
 /* These belong to the JVM or the application, and not to the program that serves the requests. */
 bool server_outlives_preset(unsigned parameter)
 {
-    static const uint16_t settings[] = {SERVER_HEAP, SERVER_INITIAL_HEAP, SERVER_GC, SERVER_STARTUP, SERVER_SHUTDOWN, SERVER_ACTUATOR_PORT, SERVER_LETTUCE + LETTUCE_CLIENT, SERVER_CACHE_HANDLER, SERVER_OPEN_IN_VIEW};
+    static const uint16_t settings[] = {SERVER_HEAP,
+                                        SERVER_INITIAL_HEAP,
+                                        SERVER_GC,
+                                        SERVER_STARTUP,
+                                        SERVER_SHUTDOWN,
+                                        SERVER_ACTUATOR_PORT,
+                                        SERVER_LETTUCE + LETTUCE_CLIENT,
+                                        SERVER_CACHE_HANDLER,
+                                        SERVER_OPEN_IN_VIEW};
     for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
         if (settings[i] == parameter)
             return true;

@@ -1,5 +1,4 @@
 /* Reads and changes settings under their real names, for SHOW, SET GLOBAL and ALTER SYSTEM. */
-#include "sim/engine/parameter_number.h"
 #include "sim/sql/sql.h"
 #include "sim/sql/console/internal.h"
 
@@ -252,8 +251,7 @@ static void store_setting_value(struct console *console, unsigned index, uint64_
     parameter_mark_written(console->world, console->id, index);
     if (file)
         return;
-    trace(console->world, console->id, TRACE_SET,
-          parameter_number(console->world, console->id, index), is_text ? 0 : value);
+    trace(console->world, console->id, TRACE_SET, index, is_text ? 0 : value);
     if (kind->changed != NULL)
         kind->changed(console->world, console->id, index);
 }
