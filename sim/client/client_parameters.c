@@ -90,10 +90,11 @@ const struct parameter client_parameters[] = {
                       "Think time between a response and the next request with rate=max",
                       "rate=max에서 응답을 받은 뒤 다음 요청까지의 대기 시간"},
     [CLIENT_CONNECT_TIMEOUT] =
-        {"connect_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
-         "Connection timeout. If set to 0s, only the timeout setting applies. The default is 10s "
-         "with a pool",
-         "연결 타임아웃. 0s이면 timeout만 적용됩니다. 풀을 쓰면 기본값은 10s입니다"},
+        {"connect_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", "auto=max", true,
+         "Connection timeout. If set to 0s, only the timeout setting applies. With a pool, the "
+         "default is auto, which is the database driver's default",
+         "연결 타임아웃. 0s이면 timeout만 적용됩니다. 풀을 쓰면 기본값은 auto이며 "
+         "DB 드라이버의 기본값을 따릅니다"},
     [CLIENT_KEEPALIVE] = {"keepalive", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
                           "Reuses connections. If set to no, every request opens a new connection",
                           "커넥션 재사용 여부. no이면 요청마다 새로 연결합니다"},

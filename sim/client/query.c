@@ -12,8 +12,6 @@
 
 #include "sim/engine/component_log.h"
 
-#define POOLED_CONNECT_NS (10 * SECOND_NS)
-
 bool query_op(uint64_t op)
 {
     return op >= CLIENT_OP_SELECT && op <= CLIENT_OP_SELECT + POOL_TRANSFER;
@@ -69,7 +67,7 @@ void query_configure(struct world *world, uint32_t id)
     struct pool_target target = {.size = 0};
     bool pooled = client_queries(world, id) && has_pool(world, id);
     if (!parameter_is_written(world, id, CLIENT_CONNECT_TIMEOUT))
-        parameter_put(world, id, CLIENT_CONNECT_TIMEOUT, pooled ? POOLED_CONNECT_NS : 0);
+        parameter_put(world, id, CLIENT_CONNECT_TIMEOUT, pooled ? POOL_CONNECT_TIMEOUT_AUTO : 0);
     if (!client_queries(world, id))
         return;
     text_add(&TEXT(target.name), parameter_text(world, id, CLIENT_TO));

@@ -1,9 +1,10 @@
 /*
  * Checks connections out of a SQL pool and back in.
  *
- * The most recently returned connection goes to the caller that has waited longest. HikariCP
- * validates a connection that has been idle, and opens new ones on a separate thread (hikari.c).
- * Without HikariCP, each caller opens its own connection and gets the error if that fails.
+ * The first idle connection (see add_to_idle_list) goes to the caller that has waited longest.
+ * HikariCP validates a connection that has been idle, and opens new ones on a separate thread
+ * (hikari.c). Without HikariCP, each caller opens its own connection and gets the error if that
+ * fails.
  */
 #include "sim/pool/pool_state.h"
 

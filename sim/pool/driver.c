@@ -4,10 +4,14 @@
  * The driver reads its socket only while it waits for a response. If the database closes an idle
  * connection, the next user of that connection is the first to notice.
  */
+#include "sim/engine/minmax.h"
 #include "sim/engine/names.h"
 #include "sim/net/connector.h"
 #include "sim/pool/jdbc_url.h"
 #include "sim/pool/pool_state.h"
+
+#define PGJDBC_CONNECT_TIMEOUT_NS  (10 * SECOND_NS)
+#define MARIADB_CONNECT_TIMEOUT_NS (30 * SECOND_NS)
 
 bool pools_accepts_sql(const struct world *world, uint32_t component)
 {
@@ -20,6 +24,33 @@ static bool is_in_use(const struct pool_connection *conn)
 {
     return conn->state > POOL_CONN_IDLE ||
            (conn->state == POOL_CONN_CONNECTING && conn->rules != POOL_HIKARI);
+}
+
+/* The list is in the order of lending. A plain pool is a stack, but HikariCP scans its connections
+ * from the oldest (ConcurrentBag.borrow), so a caller meets every dead one before a replacement. */
+static void add_to_idle_list(struct world *world, uint32_t id, struct sql_pool *p,
+                             uint32_t connection)
+{
+    const struct row_links links = pool_connection_links(world, id);
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    if (p->rules != POOL_HIKARI || p->idle.first == 0 ||
+        conn->connection_number < pool_connection_at(world, id, p->idle.first)->connection_number) {
+        row_list_put_first(links, &p->idle, connection);
+        return;
+    }
+    if (conn->connection_number > pool_connection_at(world, id, p->idle.last)->connection_number) {
+        row_list_put_last(links, &p->idle, connection);
+        return;
+    }
+    struct pool_connection *older = pool_connection_at(world, id, p->idle.first);
+    struct pool_connection *newer = pool_connection_at(world, id, older->next);
+    while (newer->connection_number < conn->connection_number) {
+        older = newer;
+        newer = pool_connection_at(world, id, older->next);
+    }
+    conn->prev = newer->prev;
+    conn->next = older->next;
+    older->next = newer->prev = connection;
 }
 
 static void set_connection_state(struct world *world, uint32_t id, uint32_t connection,
@@ -46,7 +77,7 @@ static void set_connection_state(struct world *world, uint32_t id, uint32_t conn
     }
     if (state == POOL_CONN_IDLE) {
         struct sql_pool *p = sql_pool_at(world, id, conn->pool);
-        row_list_put_first(pool_connection_links(world, id), &p->idle, connection);
+        add_to_idle_list(world, id, p, connection);
         p->idle_count++;
         pools->idle++;
         pools->has_work = 1;
@@ -102,6 +133,36 @@ static void driver_connect_to_url(struct world *world, uint32_t id, struct pool_
     }
 }
 
+/* HikariCP rounds connectionTimeout to seconds for the JDBC login timeout (PoolBase.java). Returns
+ * 0 if there is none. */
+static uint64_t login_timeout_ns(const struct world *world, uint32_t id,
+                                 const struct pool_connection *conn)
+{
+    const uint64_t timeout_ms = pool_setting(world, id, POOL_CONNECTION_TIMEOUT);
+    if (conn->rules != POOL_HIKARI || timeout_ms == 0)
+        return 0;
+    return max_u64(1, (timeout_ms + 500) / 1000) * SECOND_NS;
+}
+
+/* PgJDBC ignores the login timeout, MariaDB's driver takes it as the default of connectTimeout, and
+ * Connector/J applies the shorter of the two. Returns 0 if there is no limit. */
+static uint64_t connect_timeout_ns(const struct world *world, uint32_t id,
+                                   const struct pool_connection *conn)
+{
+    const uint64_t configured_ns = parameter_get(world, id, pools_of(world, id)->connect_parameter);
+    const uint64_t login_ns = login_timeout_ns(world, id, conn);
+    if (conn->dialect == SQL_MYSQL && login_ns != 0 &&
+        (configured_ns == 0 || configured_ns > login_ns))
+        return login_ns;
+    if (configured_ns != POOL_CONNECT_TIMEOUT_AUTO)
+        return configured_ns;
+    if (conn->dialect == SQL_POSTGRES)
+        return PGJDBC_CONNECT_TIMEOUT_NS;
+    if (conn->dialect == SQL_MARIADB && login_ns == 0)
+        return MARIADB_CONNECT_TIMEOUT_NS;
+    return login_ns;
+}
+
 uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
 {
     struct pools *pools = pools_of(world, id);
@@ -117,7 +178,6 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
         return 0;
     struct sql_pool *p = sql_pool_at(world, id, pool);
     struct pool_connection *conn = pool_connection_at(world, id, connection);
-    uint64_t timeout_ns = parameter_get(world, id, pools->connect_parameter);
     p->total++;
     conn->pool = pool;
     conn->rules = (uint16_t)p->rules;
@@ -133,6 +193,7 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
         conn->socket = connector_connect_with(world, id, conn->database, &options);
         dns_record_connection(world, id, configured, conn->socket);
     }
+    uint64_t timeout_ns = connect_timeout_ns(world, id, conn);
     if (conn->socket == 0 && conn->close_error.kind != POOL_FAILURE_NONE)
         timeout_ns = MS_NS;
     if (conn->socket != 0)
@@ -228,13 +289,24 @@ void driver_send(struct world *world, uint32_t id, uint32_t connection,
         pool_timer_set(world, id, &conn->timer, TIMER_CONNECTION, connection, timeout_ns);
 }
 
+/* Connection.isValid takes whole seconds, and HikariCP passes at least one. HikariCP also sets the
+ * exact value as the network timeout, but only PgJDBC keeps that if it is shorter. */
+static uint64_t validation_timeout_ns(const struct world *world, uint32_t id,
+                                      const struct pool_connection *conn)
+{
+    const uint64_t configured_ms = pool_setting(world, id, POOL_VALIDATION_TIMEOUT);
+    const uint64_t rounded_ns = max_u64(1, configured_ms / 1000) * SECOND_NS;
+    if (conn->dialect == SQL_POSTGRES)
+        return min_u64(configured_ms * MS_NS, rounded_ns);
+    return rounded_ns;
+}
+
 void driver_validate(struct world *world, uint32_t id, uint32_t connection)
 {
     const struct pool_connection *conn = pool_connection_at(world, id, connection);
     const struct message ping = sql_message((enum sql_dialect)conn->dialect, SQL_PING);
     set_connection_state(world, id, connection, POOL_CONN_VALIDATING);
-    driver_send(world, id, connection, &ping,
-                pool_setting(world, id, POOL_VALIDATION_TIMEOUT) * MS_NS);
+    driver_send(world, id, connection, &ping, validation_timeout_ns(world, id, conn));
 }
 
 void driver_handle_timer(struct world *world, uint32_t id, uint32_t connection)

@@ -1,7 +1,8 @@
 /*
  * HikariCP's background threads: the connection adder, which opens one connection at a time, and
- * the housekeeper. Source: HikariPool.java of 6.0; TRUTH db.pool.defaults, db.pool.backoff.
+ * the housekeeper. Source: HikariPool.java of 6.3.3; TRUTH db.pool.defaults, db.pool.backoff.
  */
+#include "sim/engine/minmax.h"
 #include "sim/pool/pool_state.h"
 
 #define PAUSE_AFTER_ADD_NS     (30 * MS_NS)
@@ -9,6 +10,9 @@
 #define ADDER_BACKOFF_MAX_NS   (5 * SECOND_NS)
 #define HOUSEKEEPING_DELAY_NS  (100 * MS_NS)
 #define HOUSEKEEPING_PERIOD_NS (30 * SECOND_NS)
+
+#define LIFETIME_VARIANCE_DIVISOR  4u
+#define KEEPALIVE_VARIANCE_DIVISOR 5u
 
 static uint32_t minimum_idle(const struct world *world, uint32_t id, const struct sql_pool *p)
 {
@@ -81,32 +85,35 @@ void hikari_on_add_finished(struct world *world, uint32_t id, uint32_t pool, boo
 
 /* --- The housekeeper -------------------------------------------------------------------------- */
 
-/* The interval is shortened by up to 10%, so that the checks do not all run at once. */
-static void keepalive_set(struct world *world, uint32_t id, uint32_t connection)
+/* Shortens a period by a random part of up to 1/`divisor`, so that the connections' timers do not
+ * all fire at once. */
+static uint64_t shorten_randomly(struct world *world, uint32_t id, uint64_t ms, unsigned divisor)
 {
-    struct pool_connection *conn = pool_connection_at(world, id, connection);
-    uint64_t interval_ns =
-        conn->pool == 0 ? 0 : sql_pool_at(world, id, conn->pool)->keepalive.ms * MS_NS;
-    pool_timer_stop(world, &conn->keepalive_timer);
-    if (interval_ns != 0)
-        pool_timer_set(world, id, &conn->keepalive_timer, TIMER_KEEPALIVE, connection,
-                       interval_ns - stream_below(&pools_of(world, id)->random, interval_ns / 10));
+    return ms * MS_NS - stream_below(&pools_of(world, id)->random, ms * MS_NS / divisor);
 }
 
-/* The lifetime is shortened by up to 2.5%, so that the connections do not all expire at once. */
 void hikari_set_lifetime_timers(struct world *world, uint32_t id, uint32_t connection)
 {
     struct pool_connection *conn = pool_connection_at(world, id, connection);
-    uint64_t lifetime_ns =
-        conn->pool == 0 ? 0 : sql_pool_at(world, id, conn->pool)->max_lifetime.ms * MS_NS;
-    uint64_t age_ns = world->now_ns - conn->created_ns;
-    if (lifetime_ns != 0)
-        lifetime_ns -= stream_below(&pools_of(world, id)->random, lifetime_ns / 40);
     pool_timer_stop(world, &conn->lifetime_timer);
-    if (lifetime_ns != 0)
+    pool_timer_stop(world, &conn->keepalive_timer);
+    if (conn->pool == 0)
+        return;
+
+    const struct sql_pool *p = sql_pool_at(world, id, conn->pool);
+    if (p->max_lifetime.ms != 0) {
+        const uint64_t age_ns = world->now_ns - conn->created_ns;
+        const uint64_t lifetime_ns =
+            shorten_randomly(world, id, p->max_lifetime.ms, LIFETIME_VARIANCE_DIVISOR);
         pool_timer_set(world, id, &conn->lifetime_timer, TIMER_MAX_LIFETIME, connection,
-                       lifetime_ns > age_ns ? lifetime_ns - age_ns : 0);
-    keepalive_set(world, id, connection);
+                       lifetime_ns - min_u64(lifetime_ns, age_ns));
+    }
+    if (p->keepalive.ms != 0) {
+        conn->keepalive_ns =
+            shorten_randomly(world, id, p->keepalive.ms, KEEPALIVE_VARIANCE_DIVISOR);
+        pool_timer_set(world, id, &conn->keepalive_timer, TIMER_KEEPALIVE, connection,
+                       conn->keepalive_ns);
+    }
 }
 
 void hikari_retire(struct world *world, uint32_t id, uint32_t connection)
@@ -119,8 +126,10 @@ void hikari_retire(struct world *world, uint32_t id, uint32_t connection)
 
 void hikari_keep_alive(struct world *world, uint32_t id, uint32_t connection)
 {
-    keepalive_set(world, id, connection);
-    if (pool_connection_at(world, id, connection)->state == POOL_CONN_IDLE)
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    pool_timer_set(world, id, &conn->keepalive_timer, TIMER_KEEPALIVE, connection,
+                   conn->keepalive_ns);
+    if (conn->state == POOL_CONN_IDLE)
         driver_validate(world, id, connection);
 }
 
@@ -152,10 +161,10 @@ void hikari_run_housekeeper(struct world *world, uint32_t id, uint32_t pool)
     if (world->now_ns - p->housekeeper_ran_ns > HOUSEKEEPING_PERIOD_NS * 3 / 2)
         log_starvation(world, id, pool, world->now_ns - p->housekeeper_ran_ns);
     p->housekeeper_ran_ns = world->now_ns;
-    for (uint32_t connection = p->idle.last, next; connection != 0 && idle_ns != 0;
+    for (uint32_t connection = p->idle.first, next; connection != 0 && idle_ns != 0;
          connection = next) {
         const struct pool_connection *conn = pool_connection_at(world, id, connection);
-        next = conn->prev;
+        next = conn->next;
         if (p->idle_count > min_idle && world->now_ns - conn->used_ns > idle_ns)
             driver_close(world, id, connection);
     }

@@ -1,6 +1,6 @@
 /*
  * Validates HikariCP's time settings. For an unacceptable value, HikariCP logs a warning and uses
- * another one. Source: HikariConfig.validateNumerics of 6.0.
+ * another one. Source: HikariConfig.validateNumerics of 6.3.3.
  */
 #include "sim/pool/pool_state.h"
 

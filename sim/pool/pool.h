@@ -22,6 +22,8 @@
 #include "sim/ledger/requests.h"
 #include "sim/machine/machine.h"
 
+#define POOL_CONNECT_TIMEOUT_AUTO UINT64_MAX /* connect_timeout=auto: the driver's default. */
+
 /* The order of the shared parameters, relative to the owner's `first_parameter`. */
 enum pool_parameter {
     POOL_RULES,

@@ -29,11 +29,9 @@
     [(first) + POOL_MAX_LIFETIME] = {"maxLifetime", UNIT_MS, 0, POOL_YEAR_MS, "30min", NULL, true, \
         "Age at which a connection is replaced, once it is idle. 0 disables the limit",            \
         "커넥션의 최대 수명. 수명이 지난 커넥션은 반납될 때 교체합니다. 0이면 제한이 없습니다"},     \
-    [(first) + POOL_KEEPALIVE_TIME] = {"keepaliveTime", UNIT_MS, 0, POOL_YEAR_MS, "0", NULL, true, \
-        "Interval between checks of idle connections. 0 disables them and is the default of "      \
-        "HikariCP 6.0. Later versions default to 2min",                                            \
-        "유휴 커넥션 검사 주기. 0이면 검사하지 않으며 HikariCP 6.0의 기본값입니다. 이후 버전의 "   \
-        "기본값은 2min입니다"},                                                                    \
+    [(first) + POOL_KEEPALIVE_TIME] = {"keepaliveTime", UNIT_MS, 0, POOL_YEAR_MS, "2min", NULL,    \
+        true, "Interval between checks of idle connections. 0 disables them",                      \
+        "유휴 커넥션 검사 주기. 0이면 검사하지 않습니다"},                                                            \
     [(first) + POOL_VALIDATION_TIMEOUT] = {"validationTimeout", UNIT_MS, 250, POOL_YEAR_MS, "5s",  \
         NULL, true, "Timeout for validating a connection",                                         \
         "커넥션 검증 타임아웃"},                                                                   \
@@ -73,9 +71,11 @@
 
 /* The entry for servers and workers. A client defines its own. */
 #define POOL_CONNECT_TIMEOUT_ROW                                                                   \
-    {"connect_timeout", UNIT_DURATION, 0, POOL_YEAR_MS * MS_NS, "10s", NULL, true,                 \
-     "Timeout for connecting to a database. 0s disables it",                                       \
-     "DB 연결 타임아웃. 0s이면 제한이 없습니다"}
+    {"connect_timeout", UNIT_DURATION, 0, POOL_YEAR_MS * MS_NS, "auto", "auto=max", true,          \
+     "The database driver's connectTimeout. auto is 10s for PostgreSQL, and follows "              \
+     "connectionTimeout for MySQL and MariaDB",                                                    \
+     "DB 드라이버의 connectTimeout. auto이면 PostgreSQL은 10s이고, MySQL과 MariaDB는 "                         \
+     "connectionTimeout을 따릅니다"}
 
 /* The arguments are the `needs` of the SQL error counters, and then those of `stale`. */
 #define POOL_METRIC_ROWS(sql_needs, ...)                                                           \

@@ -111,6 +111,7 @@ struct pool_connection {
     uint64_t created_ns, state_since_ns;
     uint64_t used_ns; /* When the connection was last returned. */
     uint64_t sent_ns, received_ns;
+    uint64_t keepalive_ns; /* The connection's own interval between keepalive checks. */
     struct pool_timer timer, lifetime_timer, keepalive_timer, leak_timer;
 };
 

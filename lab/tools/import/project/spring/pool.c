@@ -97,6 +97,22 @@ static void misplaced_keys_find(struct compose *compose, const struct compose_se
     }
 }
 
+/* Spring Boot 3.4 has HikariCP 5.1, which sends no keepalives unless the app asks for them. */
+static void keepalive_default_apply(struct compose *compose, const struct compose_service *service,
+                                    struct component_settings *settings)
+{
+    const struct spring *spring = service->spring;
+    if (spring->version == 0 || spring->version >= 305 ||
+        variables_find(&settings->values, "keepaliveTime"))
+        return;
+    component_settings_try(settings, "keepaliveTime", "0");
+    import_fact(compose->import, "keepaliveTime", NULL,
+                (struct source_line){spring->version_file, spring->version_line},
+                TR("HikariCP's keepalive is off by default before Spring Boot 3.5",
+                   "Spring Boot 3.5 이전에는 HikariCP의 keepalive가 기본으로 꺼져 있음"))
+        ->basis = BASIS_DEFAULT;
+}
+
 void spring_pool_import(struct compose *compose, const struct compose_service *service,
                         struct component_settings *settings)
 {
@@ -149,4 +165,5 @@ void spring_pool_import(struct compose *compose, const struct compose_service *s
             boot_setting_mark_bypassed(compose, service, name, NULL,
                                        (struct bypass){binding, detail, fix});
     }
+    keepalive_default_apply(compose, service, settings);
 }
