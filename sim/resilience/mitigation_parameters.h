@@ -91,16 +91,13 @@
         "Delay before a retry with maxAttempts, equivalent to retry_delay",                        \
         "maxAttempts 사용 시 재시도 전 대기 시간. retry_delay와 같습니다"},                              \
     {"exponentialBackoffMultiplier", UNIT_FACTOR, FACTOR_ONE, 100 * FACTOR_ONE, "1.5", NULL, true, \
-        "If set, the factor by which the delay grows after each retry. Resilience4j also "         \
-        "needs enableExponentialBackoff=true",                                                     \
-        "지정하면 재시도마다 대기 시간이 이 배수로 늘어납니다. Resilience4j에서는 "                \
-        "enableExponentialBackoff=true도 필요합니다"},                                             \
+        "Factor by which the delay grows after each retry. Requires enableExponentialBackoff",     \
+        "재시도마다 대기 시간이 늘어나는 배수. enableExponentialBackoff를 켜야 합니다"},                                 \
     {"randomizedWaitFactor", UNIT_FACTOR, 0, FACTOR_ONE, "0.5", NULL, true,                        \
-        "If set, the fraction by which the retry delay varies. 0.5 equals jitter=50%. "            \
-        "Resilience4j also needs enableRandomizedWait=true",                                       \
-        "지정하면 재시도 대기 시간을 이 비율 안에서 무작위로 바꿉니다. 0.5는 "                     \
-        "jitter=50%와 같습니다. Resilience4j에서는 "                                               \
-        "enableRandomizedWait=true도 필요합니다"},                                                 \
+        "Fraction by which the retry delay varies. 0.5 equals jitter=50%. Requires "               \
+        "enableRandomizedWait",                                                                    \
+        "재시도 대기 시간을 무작위로 바꾸는 비율. 0.5는 jitter=50%와 같습니다. "                                          \
+        "enableRandomizedWait를 켜야 합니다"},                                                           \
     {"enableExponentialBackoff", UNIT_BOOLEAN, 0, 1, "no", NULL, true,                             \
         "Multiplies the delay by exponentialBackoffMultiplier after each retry. Requires "         \
         "waitDuration",                                                                            \

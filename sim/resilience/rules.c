@@ -34,23 +34,19 @@ static bool retry_is_given(const struct world *world, uint32_t id,
         world, id, mitigations_of(world, id)->first_retry_parameter + (unsigned)setting);
 }
 
-/* Resilience4j applies a factor only with its enable flag, and the flag only with waitDuration.
- * A factor without its flag works here too, because existing scenarios rely on that. */
-static bool factor_applies(const struct world *world, uint32_t id, enum mitigation_parameter factor,
-                           enum mitigation_parameter enable)
+/* Resilience4j applies a factor only with its enable flag, and the flag only with waitDuration. */
+static bool factor_applies(const struct world *world, uint32_t id, enum mitigation_parameter enable)
 {
-    if (!is_given(world, id, enable))
-        return is_given(world, id, factor);
-    return mitigation_setting(world, id, enable) != 0 &&
-           (is_given(world, id, factor) || is_given(world, id, MITIGATION_WAIT) ||
+    return is_given(world, id, enable) && mitigation_setting(world, id, enable) != 0 &&
+           (is_given(world, id, MITIGATION_WAIT) ||
             retry_is_given(world, id, MITIGATION_RETRY_DELAY));
 }
 
 static void resolve_backoff(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
     bool doubles = retry_setting(world, id, MITIGATION_BACKOFF) != 0;
-    bool grows = factor_applies(world, id, MITIGATION_MULTIPLIER, MITIGATION_ENABLE_BACKOFF);
-    bool varies = factor_applies(world, id, MITIGATION_RANDOMIZED, MITIGATION_ENABLE_RANDOMIZED);
+    bool grows = factor_applies(world, id, MITIGATION_ENABLE_BACKOFF);
+    bool varies = factor_applies(world, id, MITIGATION_ENABLE_RANDOMIZED);
     rules->multiplier = grows     ? mitigation_setting(world, id, MITIGATION_MULTIPLIER)
                         : doubles ? 2 * FACTOR_ONE
                                   : 0;
