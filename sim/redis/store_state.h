@@ -464,6 +464,7 @@ void load_judge(struct world *world, uint32_t id);
 /* What a start or a full resync reads.  `keys` is the size of the keyspace that results. */
 struct load_work {
     uint64_t keys, snapshot_keys, snapshot_bytes, commands, command_bytes;
+    uint64_t dataset_bytes; /* The uncompressed size after the commands, if there are any. */
 };
 uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load_work work);
 void load_begin(struct world *world, uint32_t id);

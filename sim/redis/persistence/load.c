@@ -3,9 +3,9 @@
  * keyspace the core's.  The two overlap, because the kernel reads ahead.
  *
  * The CPU times were fitted to starts of Redis 7.0.15 (tests/sim/worlds/load-time-*.lab). One
- * function loads both dump.rdb and an AOF's preamble, and an overwrite costs no more than another
- * command.
+ * function loads both dump.rdb and an AOF's preamble, so an AOF is slower only by its commands.
  */
+#include "sim/engine/minmax.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/key_use.h"
 #include "sim/redis/persistence/data_files.h"
@@ -14,7 +14,9 @@
 
 #define LOAD_KEY_NS        550u
 #define LOAD_COMMAND_NS    950u
-#define LOAD_BYTE_PS       1700u
+#define READ_BYTE_PS       450u  /* This is for every byte of a file. */
+#define CHECKSUM_BYTE_PS   500u  /* Only a snapshot has a checksum. */
+#define PAGE_FAULT_BYTE_PS 750u  /* An overwrite reuses the memory of the value that it frees. */
 #define DECOMPRESS_BYTE_PS 1600u /* This is per compressed byte (TRUTH redis.compression.1). */
 /* In a keyspace beyond the CPU's caches, each key or command also waits for main memory. */
 #define CACHED_KEYS   100000u
@@ -164,7 +166,9 @@ uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load
     const uint64_t uncompressed = rdb_uncompressed_bytes(world, id, work.snapshot_bytes);
     const uint64_t miss_ns =
         work.keys > CACHED_KEYS ? CACHE_MISS_NS * (work.keys - CACHED_KEYS) / work.keys : 0;
-    uint64_t bytes_ps = (uncompressed + work.command_bytes) * LOAD_BYTE_PS;
+    uint64_t bytes_ps = (uncompressed + work.command_bytes) * READ_BYTE_PS +
+                        uncompressed * CHECKSUM_BYTE_PS +
+                        max_u64(uncompressed, work.dataset_bytes) * PAGE_FAULT_BYTE_PS;
     if (uncompressed > work.snapshot_bytes)
         bytes_ps += work.snapshot_bytes * DECOMPRESS_BYTE_PS;
     return work.snapshot_keys * (LOAD_KEY_NS + miss_ns) +
@@ -175,6 +179,7 @@ static void load_cpu(struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
     const struct load_work work = {.keys = store->keys.keys,
+                                   .dataset_bytes = store->keys.rdb_bytes,
                                    .snapshot_keys = store->load.snapshot_keys,
                                    .snapshot_bytes = store->load.snapshot_bytes,
                                    .commands = store->load.commands,

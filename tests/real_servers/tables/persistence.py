@@ -16,8 +16,6 @@ from tradeoff_table import Measured, Table, comparison
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
 RESTARTS = 5
-# The lab loads this AOF 30% more slowly than the snapshot, whereas real Redis takes about as long for both.
-KNOWN_RESTART_MISSES = tuple(f"{option} is above rdb only in the lab" for option in ("aof", "both", "always"))
 KEY_SAMPLE = 10_000
 # strace could inject this delay too, but it would also slow a snapshot down by seconds.
 SLOW_FDATASYNC = """#include <sys/syscall.h>
@@ -182,7 +180,7 @@ def power_cut(workspace: Workspace, table: Table) -> list[Measured]:
     latencies = {option: statistics.median(run.order_latencies_ms.values()) for option, run in runs.items()}
     return [
         Measured("lost", lost, close=True, noise=40),
-        Measured("load", loads, "ms", note=f"the fastest of {RESTARTS} restarts, from the page cache", known_misses=KNOWN_RESTART_MISSES),
+        Measured("load", loads, "ms", note=f"the fastest of {RESTARTS} restarts, from the page cache"),
         Measured("size", sizes, "MB", close=True),
         Measured("latency", latencies, "ms", noise=1, note="on loopback"),
     ]

@@ -292,19 +292,21 @@ static void a_single_aof_stays_if_it_cannot_be_migrated(void **unused)
     }
 }
 
-/* The fitted costs are 550 ns a key, 950 ns a command and 1.7 ns a byte. Decompression adds 1.6 ns
- * for each compressed byte. */
+/* The fitted costs are 550 ns a key, 950 ns a command and 1.7 ns a byte of a snapshot. A command's
+ * bytes cost 0.45 ns, and the memory that it adds 0.75 ns a byte. Decompression adds 1.6 ns for
+ * each compressed byte. */
 static void loading_takes_cpu_time_for_keys_commands_and_bytes(void **unused)
 {
     (void)unused;
     static const struct {
         const char *parameters, *steps;
         int64_t time_ns;
-    } rows[] = {
-        {"", "SAVE", 2 * 550 + 104 * 17 / 10},
-        {"compression_ratio=50%", "SAVE", 2 * 550 + (198 * 17 + 99 * 16) / 10},
-        {"appendonly=yes", "kill cache; start cache; wait 10; SET c 1", 3 * 950 + 216 * 17 / 10},
-        {"appendonly=yes aof-use-rdb-preamble=no", "BGREWRITEAOF", 2 * 950 + 77 * 17 / 10}};
+    } rows[] = {{"", "SAVE", 2 * 550 + 104 * 17 / 10},
+                {"compression_ratio=50%", "SAVE", 2 * 550 + (198 * 17 + 99 * 16) / 10},
+                {"appendonly=yes", "kill cache; start cache; wait 10; SET c 1",
+                 3 * 950 + (89 * 170 + 127 * 45) / 100},
+                {"appendonly=yes aof-use-rdb-preamble=no", "BGREWRITEAOF",
+                 2 * 950 + (77 * 45 + 10 * 75) / 100}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         open_redis(rows[i].parameters);
         play("SET a 1; SET b 1; %s; wait 200", rows[i].steps);
