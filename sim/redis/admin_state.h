@@ -55,7 +55,7 @@ struct latency {
 };
 
 /* The CPU time per command in nanoseconds, and per byte of its value in picoseconds. */
-#define TURN_COMMAND_NS 1000u
+#define TURN_COMMAND_NS 1200u
 #define TURN_BYTE_PS    150u
 
 /* INFO's instantaneous metrics, which are sampled ten times per second and averaged over sixteen

@@ -3,16 +3,16 @@
  * runs the commands, writes the log, under `always` waits for the disk, and then answers (server.c,
  * beforeSleep).
  *
- * CPU times were fitted to TRUTH redis.bench-ratio.1 (50 connections against pipelines of 16), in
- * the order of a server core: 100,000 requests a second on 50 connections.
+ * The CPU times were fitted to Redis 7.0.15 on an AMD EPYC core
+ * (tests/sim/worlds/redis-cpu-time.lab), like those of loading and saving.
  */
 #include "sim/redis/loop.h"
 
 #include "sim/net/payload.h"
 #include "sim/redis/commands/scripts.h"
 
-#define TURN_NS        3000u  /* epoll_wait, beforeSleep */
-#define CONNECTION_NS  7000u  /* read(2) and write(2) of a connection */
+#define TURN_NS        4500u  /* epoll_wait, beforeSleep */
+#define CONNECTION_NS  9500u  /* read(2) and write(2) of a connection */
 #define AOF_COMMAND_NS 250u   /* feedAppendOnlyFile */
 #define AOF_WRITE_NS   8000u  /* write(2) of the log, once a turn */
 #define READ_BYTES     16384u /* PROTO_IOBUF_LEN: a turn takes that much of a connection */
