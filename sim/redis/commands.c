@@ -57,8 +57,7 @@ static struct message run_get(struct world *world, uint32_t id, const struct mes
     store->hits++;
     if (key_type(world, &store->keys, row) != OBJECT_STRING) /* -WRONGTYPE */
         return answer_of(request, RESP_ERROR, 0, 0);
-    if (!child_active(world, id))
-        key_used(world, id, row);
+    key_used(world, id, row);
     struct message answer =
         answer_of(request, RESP_OK, key_value_bytes(world, &store->keys, row), 0);
     answer.reply.unused = row->holds; /* A cache's reader looks up the version by this position. */

@@ -71,16 +71,25 @@ static COLD void increment_lfu_counter(struct world *world, uint32_t id, struct 
 
 void key_used(struct world *world, uint32_t id, struct key_row *row)
 {
+    if (child_active(world, id))
+        return;
     if (uses_lfu(world, id))
         increment_lfu_counter(world, id, row);
     else
         set_key_use_bits(row, (uint32_t)clock_s(world));
 }
 
-/* Returns true if the entry continues the previous entry's command on the same key. A command
- * accesses a key only once, however many entries it creates. */
-static bool continues_same_command(const struct world *world, uint32_t position)
+void key_use_inherit(struct key_row *row, uint32_t use)
 {
+    set_key_use_bits(row, use >> KEY_USE_SHIFT);
+}
+
+/* A command from the table has recorded its access when it looked the key up. Any other write
+ * accesses its key once, however many entries it creates. */
+static bool is_access_recorded(const struct world *world, uint32_t id, uint32_t position)
+{
+    if (store_at(world, id)->asked.command != 0)
+        return true;
     if (position < 2)
         return false;
     const struct journal_entry *previous = journal_entry(world, position - 1);
@@ -95,20 +104,14 @@ void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t
         set_key_use_bits(row, (uint32_t)clock_s(world));
     else if (!existed)
         set_lfu_counter(world, row, LFU_COUNTER_INITIAL);
-    else if (!child_active(world, id) && !continues_same_command(world, position))
-        increment_lfu_counter(world, id, row);
-}
-
-void key_touch_lfu_only(struct world *world, uint32_t id, struct key_row *row)
-{
-    if (row != NULL && uses_lfu(world, id) && !child_active(world, id))
-        increment_lfu_counter(world, id, row);
+    else if (!is_access_recorded(world, id, position))
+        key_used(world, id, row);
 }
 
 void key_time_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position)
 {
-    if (!continues_same_command(world, position))
-        key_touch_lfu_only(world, id, row);
+    if (row != NULL && !is_access_recorded(world, id, position))
+        key_used(world, id, row);
 }
 
 void keys_loaded(struct world *world, uint32_t id)

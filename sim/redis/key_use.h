@@ -5,11 +5,10 @@
 #include "sim/redis/store_state.h"
 
 bool policy_counts_uses(uint64_t policy); /* Returns true for an LFU policy. */
-/* Records that a client has accessed the key. */
+/* Records an access, unless a child is saving, because that would copy the key's page. */
 void key_used(struct world *world, uint32_t id, struct key_row *row);
-/* Records an access by MGET or EXPIRE. Only LFU counts these, so that existing LRU scenarios
- * keep their results. */
-void key_touch_lfu_only(struct world *world, uint32_t id, struct key_row *row);
+/* Gives a renamed or moved key the access history of its source, whose `use` field was `use`. */
+void key_use_inherit(struct key_row *row, uint32_t use);
 /* These record that the journal entry at `position` changed the key's value, or only its TTL.
  * `existed` is true if the key existed before. */
 void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position,

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/minmax.h"
 #include "sim/net/resp_answer.h"
 #include "sim/redis/commands/unsupported.h"
 #include "sim/redis/real_names.h"
@@ -131,16 +132,30 @@ static void reject_wrong_arity(struct query *query)
 
 /* --- Running a command ------------------------------------------------------------------------ */
 
-/* Charges the command's time, and records it for SLOWLOG and LATENCY. For `tell`, only a stall
- * of the main thread is recorded. */
-static uint64_t record_command_time(struct query *query)
+/* Returns the CPU time that the main thread has been charged and has not spent yet. Copied pages
+ * are charged in samples, so only a command that delivers messages counts the next turn's share. */
+static uint64_t charged_time_ns(const struct query *query)
+{
+    const struct store *redis = store_at(query->world, query->id);
+    const unsigned flags = query->command->flags & (COMMAND_MAY_REPLICATE | COMMAND_SCRIPT);
+    if (flags == COMMAND_MAY_REPLICATE)
+        return redis->stall_ns + redis->extra_ns;
+    return redis->stall_ns;
+}
+
+/* Charges the command's time, and records it for SLOWLOG and LATENCY together with what was charged
+ * while it ran, such as a fork. A `tell` command that does no real work takes no time. */
+static uint64_t record_command_time(struct query *query, uint64_t charged_before_ns)
 {
     struct store *redis = store_at(query->world, query->id);
     bool from_app = query->visitor->connection != 0;
+    uint64_t work_ns = query->stall_ns + query->cost_ns;
+    if (query->command->run != redis_exec) /* EXEC's commands have their own entries. */
+        work_ns += max_u64(charged_time_ns(query), charged_before_ns) - charged_before_ns;
     uint64_t bytes = from_app ? query_logged_bytes(query) : 0;
-    uint64_t command_ns = TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000 + query->cost_ns;
-    uint64_t total_ns = cpu_time_ns(query->world, query->id, query->stall_ns + command_ns);
-    uint64_t ns = from_app ? total_ns : cpu_time_ns(query->world, query->id, query->stall_ns);
+    uint64_t total_ns = cpu_time_ns(query->world, query->id,
+                                    work_ns + TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000);
+    uint64_t ns = from_app ? total_ns : cpu_time_ns(query->world, query->id, work_ns);
     redis->extra_ns += query->cost_ns;
     redis->stall_ns += query->stall_ns;
     redis->visitors.held_up |= from_app && query->stall_ns != 0;
@@ -160,6 +175,7 @@ void query_call(struct query *query)
     uint32_t outer_command = redis->asked.command; /* An enclosing EXEC or EVAL. */
     redis->asked.command = command_number(query->command);
     uint32_t reply_start = query->reply->used;
+    uint64_t charged_before_ns = charged_time_ns(query);
     query->dirty = redis->dirty;
     redis->commands++;
     if (redis->visitors.tracked != 0)
@@ -170,7 +186,7 @@ void query_call(struct query *query)
     if (may_write && repl->offset != offset)
         *(query->visitor->connection == 0 ? &repl->told_offset : &query->visitor->wrote_offset) =
             repl->offset;
-    command_stats_record(query, reply_start, true, record_command_time(query));
+    command_stats_record(query, reply_start, true, record_command_time(query, charged_before_ns));
     if (redis->visitors.monitors != 0 && query->ready_key_arg == 0 &&
         (query->command->flags & COMMAND_SCRIPT) == 0)
         monitor_feed(query);

@@ -110,7 +110,7 @@ void redis_persist(struct query *query)
 
 void redis_ttl(struct query *query)
 {
-    const struct key_row *entry = query_lookup_key(query, query->words[1], NULL);
+    const struct key_row *entry = query_inspect_key(query, query->words[1], NULL);
     uint64_t ms = entry == NULL ? 0 : key_expire_ms(query->world, query_keys(query), entry);
     if (ms == 0) {
         reply_integer(query->reply, entry == NULL ? -2 : -1);

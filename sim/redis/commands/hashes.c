@@ -25,9 +25,11 @@ void redis_hset(struct query *query)
     uint32_t old_count = hash == NULL ? 0 : object_count(hash);
     query_edit(query, query->words[1], EDIT_HSET, query->words + 2, query->count - 2, 0);
     query_set_dirty(query, (query->count - 2) / 2);
+    if (hash == NULL)
+        hash = query_written_object(query, 1);
     if (is_hmset)
         reply_status(query->reply, "OK");
-    else if (hash != NULL || query_object(query, 1, OBJECT_HASH, &hash))
+    else
         reply_integer(query->reply, hash == NULL ? 0 : object_count(hash) - old_count);
 }
 

@@ -7,14 +7,14 @@ void redis_exists(struct query *query)
 {
     int64_t count = 0;
     for (uint32_t i = 1; i < query->count; i++)
-        count += query_lookup_key(query, query->words[i], NULL) != NULL;
+        count += query_inspect_key(query, query->words[i], NULL) != NULL;
     reply_integer(query->reply, count);
 }
 
 void redis_type(struct query *query)
 {
     enum object_type type =
-        key_type(query->world, query_keys(query), query_lookup_key(query, query->words[1], NULL));
+        key_type(query->world, query_keys(query), query_inspect_key(query, query->words[1], NULL));
     reply_status(query->reply, type == OBJECT_NONE ? "none" : object_kinds[type]->name);
 }
 
@@ -43,10 +43,10 @@ void redis_del(struct query *query)
     int64_t count = 0;
     uint32_t last = UINT32_MAX, key;
     for (uint32_t i = 1; i < query->count; i++) /* This lookup also removes expired keys. */
-        if (query_lookup_key(query, query->words[i], &key) != NULL)
+        if (query_find_key(query, query->words[i], &key) != NULL)
             last = key;
     for (uint32_t i = 1; i < query->count; i++)
-        if (query_lookup_key(query, query->words[i], &key) != NULL && key != last)
+        if (query_find_key(query, query->words[i], &key) != NULL && key != last)
             count += delete_and_free(query, key, ENTRY_MORE);
     if (last != UINT32_MAX)
         count += delete_and_free(query, last, 0);
@@ -56,13 +56,8 @@ void redis_del(struct query *query)
 void redis_touch(struct query *query)
 {
     int64_t count = 0;
-    for (uint32_t i = 1; i < query->count; i++) {
-        struct key_row *entry = query_lookup_key(query, query->words[i], NULL);
-        if (entry == NULL)
-            continue;
-        key_used(query->world, query->id, entry);
-        count++;
-    }
+    for (uint32_t i = 1; i < query->count; i++)
+        count += query_lookup_key(query, query->words[i], NULL) != NULL;
     reply_integer(query->reply, count);
 }
 
@@ -156,7 +151,7 @@ void redis_object(struct query *query)
     } else if (subcommand == count - 1) {
         reply_help(query->reply, help);
     } else {
-        const struct key_row *entry = query_lookup_key(query, query->words[2], NULL);
+        const struct key_row *entry = query_inspect_key(query, query->words[2], NULL);
         if (entry == NULL)
             reply_nil(query->reply);
         else
@@ -215,7 +210,7 @@ void redis_memory(struct query *query)
     } else if (query->count < 3) {
         reply_error(query->reply, "ERR wrong number of arguments for 'memory|usage' command");
     } else if (parse_samples_option(query, &samples)) {
-        const struct key_row *entry = query_lookup_key(query, query->words[2], &key);
+        const struct key_row *entry = query_find_key(query, query->words[2], &key);
         if (entry == NULL)
             reply_nil(query->reply);
         else

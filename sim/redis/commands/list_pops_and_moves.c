@@ -205,6 +205,8 @@ static void move_or_wait(struct query *query, const struct move *move)
     if (!query_object(query, 1, OBJECT_LIST, &from))
         return;
     if (from != NULL) {
+        if (move->blocking) /* Redis now calls LMOVE, which looks the key up again. */
+            query_lookup_key(query, query->words[1], NULL);
         if (query_object(query, 2, OBJECT_LIST, &to))
             move_element(query, from, move);
     } else if (!move->blocking ||

@@ -35,7 +35,7 @@ uint64_t query_to_simulated_ms(const struct query *query, int64_t date_ms)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-struct key_row *query_lookup_key(struct query *query, struct string name, uint32_t *key)
+struct key_row *query_find_key(struct query *query, struct string name, uint32_t *key)
 {
     uint32_t number = query_key(query, name, false);
     if (key != NULL)
@@ -43,16 +43,23 @@ struct key_row *query_lookup_key(struct query *query, struct string name, uint32
     return number == UINT32_MAX ? NULL : change_lookup(query->world, query->id, number);
 }
 
-/* Updates INFO's hit and miss counters, and the key's access time for eviction. */
-static void record_key_access(struct query *query, struct key_row *entry)
+struct key_row *query_inspect_key(struct query *query, struct string name, uint32_t *key)
 {
     struct store *redis = store_at(query->world, query->id);
-    if ((query->command->flags & COMMAND_READS) == 0)
-        return;
-    redis->hits += entry != NULL;
-    redis->misses += entry == NULL;
-    if (entry != NULL && !child_active(query->world, query->id))
+    struct key_row *entry = query_find_key(query, name, key);
+    if ((query->command->flags & COMMAND_READS) != 0) {
+        redis->hits += entry != NULL;
+        redis->misses += entry == NULL;
+    }
+    return entry;
+}
+
+struct key_row *query_lookup_key(struct query *query, struct string name, uint32_t *key)
+{
+    struct key_row *entry = query_inspect_key(query, name, key);
+    if (entry != NULL)
         key_used(query->world, query->id, entry);
+    return entry;
 }
 
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object)
@@ -60,17 +67,21 @@ bool query_object(struct query *query, uint32_t i, enum object_type type, struct
     struct key_row *entry = query_lookup_key(query, query_arg(query, i), NULL);
     enum object_type found = key_type(query->world, query_keys(query), entry);
     *object = found == type ? key_object(query->world, query_keys(query), entry) : NULL;
-    record_key_access(query, entry);
     if (found == OBJECT_NONE || found == type)
         return true;
     return query_refuse(query, wrong_type);
+}
+
+struct object *query_written_object(struct query *query, uint32_t i)
+{
+    const struct key_row *entry = query_find_key(query, query_arg(query, i), NULL);
+    return entry == NULL ? NULL : key_object(query->world, query_keys(query), entry);
 }
 
 bool query_string(struct query *query, uint32_t i, struct string *value, bool *exists)
 {
     struct key_row *entry = query_lookup_key(query, query_arg(query, i), NULL);
     enum object_type type = key_type(query->world, query_keys(query), entry);
-    record_key_access(query, entry);
     *exists = type == OBJECT_STRING;
     *value = *exists ? key_string(query->world, query_keys(query), entry) : (struct string){"", 0};
     if (type == OBJECT_NONE || type == OBJECT_STRING)

@@ -223,9 +223,17 @@ bool query_parse_database(struct query *query, uint32_t i, uint32_t *database);
 /* Returns the entry of an existing key, or NULL. Unless `key` is NULL, *key becomes the key's
  * number, or UINT32_MAX if the name is unknown to the world. */
 struct key_row *query_lookup_key(struct query *query, struct string name, uint32_t *key);
+/* query_lookup_key counts as an access for eviction, and a read also as a hit or a miss. This
+ * variant is no access (LOOKUP_NOTOUCH). */
+struct key_row *query_inspect_key(struct query *query, struct string name, uint32_t *key);
+/* This variant records nothing, so it suits a key that the command has already looked up. */
+struct key_row *query_find_key(struct query *query, struct string name, uint32_t *key);
 /* Looks up the key at argument `i`, and sets *object to its value, or to NULL if it does not
  * exist. If the key has another type, replies with an error and returns false. */
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object);
+/* Returns the value that the command has just written at argument `i`, or NULL. This is no access.
+ */
+struct object *query_written_object(struct query *query, uint32_t i);
 /* Does the same for a string, and sets *exists. */
 bool query_string(struct query *query, uint32_t i, struct string *value, bool *exists);
 

@@ -5,6 +5,7 @@
  * no special support. All of those edits belong to one command, which is logged as the client sent
  * it.
  */
+#include "sim/redis/key_use.h"
 #include "sim/redis/commands/streams.h"
 
 static const char no_such_key[] = "ERR no such key";
@@ -43,6 +44,14 @@ static void copy_value_to_key(struct query *query, const struct key_row *source,
                          query_logged_bytes(query));
 }
 
+/* Redis moves the value's object, which holds its access history. */
+static void inherit_key_use(struct query *query, struct string name, uint32_t use)
+{
+    struct key_row *row = query_find_key(query, name, NULL);
+    if (row != NULL)
+        key_use_inherit(row, use);
+}
+
 /* RENAME and RENAMENX. */
 void redis_rename(struct query *query)
 {
@@ -53,6 +62,7 @@ void redis_rename(struct query *query)
         reply_error(query->reply, no_such_key);
         return;
     }
+    const uint32_t use = source->use;
     moved = !string_equals(from, to);
     if (moved && query_lookup_key(query, to, NULL) != NULL) {
         moved = !is_nx;
@@ -61,6 +71,7 @@ void redis_rename(struct query *query)
     }
     if (moved) {
         copy_value_to_key(query, source, to, ENTRY_MORE);
+        inherit_key_use(query, to, use);
         query_delete(query, from, 0);
         query_set_dirty(query, 1);
     }

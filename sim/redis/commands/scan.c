@@ -50,8 +50,8 @@ void redis_keys(struct query *query)
         count++;
     }
     reply_array_end(query->reply, reply_start, count);
-    query->cost_ns +=
-        database_key_count(query) * SCAN_VISIT_NS + count * (uint64_t)REPLY_ELEMENT_NS;
+    query_charge(query,
+                 database_key_count(query) * SCAN_VISIT_NS + count * (uint64_t)REPLY_ELEMENT_NS);
 }
 
 /* --- SCAN ----------------------------------------------------------------------------------------

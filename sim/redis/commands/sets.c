@@ -21,8 +21,8 @@ void redis_sadd(struct query *query)
         return;
     }
     query_edit(query, query->words[1], EDIT_SADD, query->words + 2, query->count - 2, 0);
-    if (set == NULL && !query_object(query, 1, OBJECT_SET, &set))
-        return;
+    if (set == NULL)
+        set = query_written_object(query, 1);
     uint32_t added = set == NULL ? 0 : object_count(set) - old_count;
     query_set_dirty(query, added);
     reply_integer(query->reply, added);

@@ -99,7 +99,7 @@ static void run_get(struct step_call *call)
         return;
     }
     ++*(call->entry != NULL ? &redis->hits : &redis->misses);
-    if (call->entry != NULL && !child_active(call->world, call->id))
+    if (call->entry != NULL)
         key_used(call->world, call->id, call->entry);
 }
 

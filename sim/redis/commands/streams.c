@@ -326,7 +326,7 @@ void redis_xadd(struct query *query)
     }
     uint64_t removed = count_trimmed_entries(region, object, &trim, &new_entry);
     add_stream_entry(query, i, new_entry.id, removed != 0 ? ENTRY_MORE : 0);
-    if (removed != 0 && query_object(query, 1, OBJECT_STREAM, &object) && object != NULL)
+    if (removed != 0 && (object = query_written_object(query, 1)) != NULL)
         apply_stream_trim(query, object, removed);
     query_set_dirty(query, 1);
     reply_xid(query, new_entry.id);

@@ -1,5 +1,4 @@
 /* Implements the string commands (t_string.c of Redis 7.0). */
-#include "sim/redis/key_use.h"
 #include "sim/redis/commands/query.h"
 
 /* --- Reading ---------------------------------------------------------------------------------- */
@@ -28,7 +27,6 @@ void redis_mget(struct query *query)
     reply_array(query->reply, query->count - 1);
     for (uint32_t i = 1; i < query->count; i++) {
         struct key_row *entry = query_lookup_key(query, query->words[i], NULL);
-        key_touch_lfu_only(query->world, query->id, entry);
         if (key_type(query->world, query_keys(query), entry) == OBJECT_STRING)
             reply_word(query->reply, key_string(query->world, query_keys(query), entry));
         else
@@ -174,14 +172,17 @@ void redis_setex(struct query *query)
     bool in_seconds = query->command->name[0] == 'S';
     if (!parse_set_expiry(query, 2, in_seconds ? SET_EX : SET_PX, &expire_ms))
         return;
+    query_lookup_key(query, query->words[1], NULL);
     set_with_expiry(query, query->words[1], query->words[3], expire_ms);
     reply_status(query->reply, "OK");
 }
 
 void redis_getset(struct query *query)
 {
-    if (reply_string_value(query, 1))
-        query_set(query, query->words[1], query->words[2], 0);
+    if (!reply_string_value(query, 1))
+        return;
+    query_lookup_key(query, query->words[1], NULL); /* Redis looks the key up again to set it. */
+    query_set(query, query->words[1], query->words[2], 0);
 }
 
 void redis_getdel(struct query *query)
@@ -189,7 +190,7 @@ void redis_getdel(struct query *query)
     uint32_t key;
     if (!reply_string_value(query, 1))
         return;
-    if (query_lookup_key(query, query->words[1], &key) != NULL)
+    if (query_find_key(query, query->words[1], &key) != NULL)
         change_delete(query->world, query->id, key, 0, OP_DEL, 0);
 }
 
@@ -215,7 +216,7 @@ void redis_getex(struct query *query)
     if (expiry_arg != 0 && !parse_set_expiry(query, expiry_arg, options, &expire_ms))
         return;
     reply_word(query->reply, value);
-    const struct key_row *entry = query_lookup_key(query, query->words[1], &key);
+    const struct key_row *entry = query_find_key(query, query->words[1], &key);
     if (expiry_arg != 0 && expire_ms <= world->now_ns / MS_NS)
         change_delete(world, query->id, key, 0, OP_DEL, 0);
     else if (expiry_arg != 0)
@@ -238,6 +239,8 @@ void redis_mset(struct query *query)
         reply_error(query->reply, "ERR wrong number of arguments for 'mset' command");
         return;
     }
+    for (uint32_t i = 1; i < query->count; i += 2)
+        query_lookup_key(query, query->words[i], NULL);
     set_pairs(query, 0);
     reply_status(query->reply, "OK");
 }

@@ -170,7 +170,7 @@ static uint32_t parse_sources(struct query *query, uint32_t i, struct merging *o
     operation->sources = payload_write(query->world, &scratch,
                                        operation->count * (uint32_t)sizeof *operation->sources);
     for (uint32_t s = 0; operation->sources != NULL && s < operation->count; s++) {
-        const struct key_row *entry = query_lookup_key(query, query->words[++i], NULL);
+        const struct key_row *entry = query_find_key(query, query->words[++i], NULL);
         bool is_set = key_type(query->world, query_keys(query), entry) == OBJECT_SET;
         struct object *object;
         if (!query_object(query, i, is_set ? OBJECT_SET : OBJECT_ZSET, &object))

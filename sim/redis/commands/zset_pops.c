@@ -10,6 +10,7 @@ struct pop {
     bool include_key;     /* The reply includes the key. */
     bool nested_pairs;    /* Each member is an array with its score. */
     bool propagate_count; /* The propagated command includes the count. */
+    bool blocking;
 };
 
 /* All variants are propagated as ZPOPMIN or ZPOPMAX, and ZMPOP adds the count. */
@@ -62,6 +63,8 @@ static bool pop_from_first_zset(struct query *query, const struct pop *pop)
             return true;
         if (zset == NULL)
             continue;
+        if (pop->blocking) /* Redis now calls the plain pop, which looks the key up again. */
+            query_lookup_key(query, query->words[pop->first_key + i], NULL);
         pop_from_zset(query, pop, query->words[pop->first_key + i], zset);
         return true;
     }
@@ -106,7 +109,8 @@ void redis_bzpop(struct query *query)
                       .key_count = query->count - 2,
                       .count = 1,
                       .highest_first = query->command->name[6] == 'A',
-                      .include_key = true};
+                      .include_key = true,
+                      .blocking = true};
     uint64_t deadline_ns;
     if (query_timeout(query, query->count - 1, &deadline_ns))
         pop_or_wait(query, &pop, deadline_ns);
@@ -151,7 +155,8 @@ static bool parse_zmpop_arguments(struct query *query, uint32_t i, struct pop *p
 void redis_zmpop(struct query *query)
 {
     bool blocking = query->command->name[0] == 'B';
-    struct pop pop = {.include_key = true, .nested_pairs = true, .propagate_count = true};
+    struct pop pop = {
+        .include_key = true, .nested_pairs = true, .propagate_count = true, .blocking = blocking};
     uint64_t deadline_ns = 0;
     if (!parse_zmpop_arguments(query, blocking ? 2 : 1, &pop) ||
         (blocking && !query_timeout(query, 1, &deadline_ns)))

@@ -241,6 +241,25 @@ static void slow_operations_are_recorded(void **unused)
     plain_close(world);
 }
 
+static void work_that_grows_with_the_data_is_recorded(void **unused)
+{
+    static const char *const commands[][2] = {{"KEYS products::*", "\"KEYS\""},
+                                              {"SCAN 0 MATCH none COUNT 99999", "\"SCAN\""},
+                                              {"BGSAVE", "\"BGSAVE\""}};
+    (void)unused;
+    struct world *world = store_world("save=\"\" dataset=550MB");
+    answers(world, "CONFIG SET latency-monitor-threshold 1 slowlog-log-slower-than 1000", "OK");
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        run_more_ms(world, 1000);
+        ask(world, commands[i][0]);
+        assert_non_null(strstr(ask(world, "SLOWLOG GET 1"), commands[i][1]));
+        assert_non_null(strstr(ask(world, "LATENCY LATEST"), "\"command\""));
+        ask(world, "LATENCY RESET");
+    }
+    plain_check(world);
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -251,6 +270,7 @@ int main(void)
         cmocka_unit_test(a_killed_client_reconnects),
         cmocka_unit_test(a_reconfigured_sentinel_keeps_its_new_master),
         cmocka_unit_test(slow_operations_are_recorded),
+        cmocka_unit_test(work_that_grows_with_the_data_is_recorded),
         cmocka_unit_test(a_list_uses_as_much_memory_as_in_redis),
         cmocka_unit_test(a_queue_is_persisted_replicated_and_rejected_when_full),
     };

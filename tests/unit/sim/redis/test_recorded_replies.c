@@ -132,6 +132,12 @@ static void keys_are_renamed_and_found_as_in_redis(void **unused)
     assert_replies_match_file("names.txt", open_default_redis(), "cache");
 }
 
+static void commands_count_as_accesses_as_in_redis(void **unused)
+{
+    (void)unused;
+    assert_replies_match_file("access.txt", open_default_redis(), "cache");
+}
+
 static void elements_are_sorted_as_in_redis(void **unused)
 {
     (void)unused;
@@ -228,6 +234,7 @@ int main(void)
         cmocka_unit_test(sorted_set_commands_reply_as_in_redis),
         cmocka_unit_test(string_and_number_commands_reply_as_in_redis),
         cmocka_unit_test(keys_are_renamed_and_found_as_in_redis),
+        cmocka_unit_test(commands_count_as_accesses_as_in_redis),
         cmocka_unit_test(elements_are_sorted_as_in_redis),
         cmocka_unit_test(slow_command_diagnostics_reply_as_in_redis),
         cmocka_unit_test(server_commands_reply_as_in_redis),
