@@ -87,7 +87,7 @@
 
 - id: memory
   verdict: "false"
-  run: "#explore=websocket,behavior=idle,many@10s&compare=setup"
+  run: "#explore=websocket,setup=defaults,behavior=idle,many@10s&compare=setup"
   figures:
     each: "@9s chat.memory_per_connection"
     few: "@9s crowd.connections"

@@ -71,7 +71,7 @@ label_tests(exhaustive NAMED every_lesson fix_lessons fix_shortcuts_all lesson_c
 # These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
 label_tests(costly NAMED "^experiment_.*" answers_page measured_page belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
-label_tests(costly NAMED link_notices released "released_(lessons?|pictures|map_questions|scripts)" earlier_scripts command_line content_paths shell
+label_tests(costly NAMED link_notices released "released_(lessons|scripts)" author_views map_questions plain_lesson_input command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home

@@ -10,7 +10,6 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
 #include "lab/cli/batch.h"
-#include "lab/cli/earlier_world.h"
 #include "lab/cli/global_options.h"
 #include "lab/cli/manual.h"
 
@@ -79,7 +78,5 @@ int batch_options(const char *command, int argc, char **argv, const struct optio
         batch_usage(extra_argument, command, handler->language);
         return 0;
     }
-    if (word_listed(command, "run spof limit"))
-        earlier_world_substitute(argc, argv, first, list, handler->language);
     return first;
 }

@@ -220,8 +220,6 @@ static void word_check(struct tally *tally, const char *word)
     bool path =
         strcmp(word, "-") == 0 || file_type_of(word) != FILE_TYPE_MISSING || strchr(word, '/');
     char *place = path ? NULL : content_paths_look_up(word, &shelf);
-    if (!place && file_type_of(word) == FILE_TYPE_MISSING)
-        place = content_paths_find_versioned_world(word);
     if (!place && !path)
         place = content_paths_find_drill(word);
     tally->missing +=

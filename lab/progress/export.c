@@ -87,25 +87,9 @@ static bool kind_export(struct progress *progress, const struct record_kind *kin
     return taken && code == SQLITE_DONE;
 }
 
-static bool has_rows(struct progress *progress, const char *sql)
-{
-    sqlite3_stmt *rows = store_prepare(progress, sql);
-    bool some = rows && sqlite3_step(rows) == SQLITE_ROW;
-    sqlite3_finalize(rows);
-    return some;
-}
-
-/* The oldest format that holds all records, so that older labs take what they can. */
-static const char *header_of(struct progress *progress)
-{
-    if (has_rows(progress, "SELECT 1 FROM design") || has_rows(progress, "SELECT 1 FROM result"))
-        return EXCHANGE_DESIGNS;
-    return has_rows(progress, "SELECT 1 FROM call") ? EXCHANGE_CALLS : EXCHANGE_HEADER;
-}
-
 bool progress_export(struct progress *progress, progress_sink *sink, void *user)
 {
-    if (!sink(user, header_of(progress)))
+    if (!sink(user, EXCHANGE_HEADER))
         return false;
     if (!progress || !progress->db)
         return true;

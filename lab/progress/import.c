@@ -164,8 +164,8 @@ static bool read_header(struct import *import)
     size_t name = strlen(EXCHANGE_NAME), bytes = (size_t)(import->end - import->line);
     while (bytes && (import->line[bytes - 1] == ' ' || import->line[bytes - 1] == '\t'))
         bytes--; /* as mail programs add them */
-    static const char *const headers[] = {EXCHANGE_DESIGNS, EXCHANGE_CALLS, EXCHANGE_HEADER,
-                                          EXCHANGE_BEFORE};
+    static const char *const headers[] = {EXCHANGE_HEADER, EXCHANGE_NAME " 3", EXCHANGE_NAME " 2",
+                                          EXCHANGE_NAME " 1"};
     for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
         if (bytes == strlen(headers[i]) && memcmp(import->line, headers[i], bytes) == 0)
             return true;

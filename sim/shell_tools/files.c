@@ -39,9 +39,8 @@ uint32_t shell_find_service(const struct world *world, uint32_t machine, const c
             return id;
 
         unsigned kind = component_at(world, id)->kind;
-        /* Released scripts call every balancer haproxy, so nginx has both names. */
         const char *package = packages[kind];
-        if (balancer_is_nginx(world, id) && str_equals(bare, "nginx"))
+        if (balancer_is_nginx(world, id))
             package = "nginx";
         if (is_process_on_machine(world, id, machine) && package &&
             strncmp(bare, package, strlen(package)) == 0 &&

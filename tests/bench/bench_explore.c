@@ -227,8 +227,8 @@ int main(void)
         {"keep-alive", {NULL}, "protocol", 3, 0.5},
         {"spof", {"2@10.5s"}, "servers", 1, 0.5},
         {"websocket", {"question=stack"}, "activity", 1, 0.5},
-        {"websocket", {"users=60k", "memory=8g"}, "limit", 2, 3},
-        {"websocket", {"limit=none"}, "users", 5, 3}};
+        {"websocket", {"question=stack", "users=40k", "memory=8g"}, "limit", 2, 3},
+        {"websocket", {"question=stack", "limit=none"}, "users", 4, 3}};
     static const struct timed_question questions[] = {
         {"persistence", .table_goal_s = 1},
         {"replication", .table_goal_s = 1},

@@ -48,7 +48,7 @@ static const char valid_experiment[] =
     "typed 1..9 \"/s\" set orders rate={}/s\n"
     "action p \"P\" once kill cache && after 1s start cache\n"
     "measure orders.lost \"L\" before tab=c red=\"orders.lost > 0\"\n"
-    "strip cache.keys \"K\"\n"
+    "at-risk cache.at_risk_power\n"
     "view disk when=c:a\n"
     "headline after=p,p if=\"orders.lost > 0\" \"`{c}` {orders.lost}. B\"\n"
     "warm-up 1s\nsettle 2s\nlength 9s\nspeed x2\n"

@@ -25,6 +25,8 @@ export default {
     await tab.isAt(hash);
     await tab.page.evaluate(() => (location.hash = '#explore=persistence,persistence=<b>rbd'));
     assert.match(await tab.shows('<b>rbd'), /Invalid link/);
+    await tab.page.evaluate(() => (location.hash = '#explore=spof,caches=asks&v=0.15.0'));
+    await tab.shows('This version does not have');
     await tab.page.evaluate(() => (location.hash = '#explore=persistense'));
     await tab.shows('Invalid link: there is no experiment `persistense`');
   },

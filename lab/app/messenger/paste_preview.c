@@ -117,10 +117,8 @@ static int find_person_by_name(const struct paste_preview *preview, const char *
 /* A person without a name may write as the letter that the screen shows. */
 static int find_person_by_letter(const struct paste_preview *preview, const char *name)
 {
-    static const char *const legacy_names[CHAT_MAX_PARTICIPANTS] = {"가", "나", "다", "라"};
     for (uint32_t i = 0; i < preview->participant_count; i++)
-        if (!preview->participants[i][0] &&
-            (strcmp(name, chat_default_name(i)) == 0 || strcmp(name, legacy_names[i]) == 0))
+        if (!preview->participants[i][0] && strcmp(name, chat_default_name(i)) == 0)
             return (int)i;
     return NOBODY;
 }

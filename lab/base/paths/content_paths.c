@@ -113,11 +113,6 @@ static void collect_folders(enum shelf category, struct folders *folders)
 
 /* --- Listing items ---------------------------------------------------------------------------- */
 
-const char *content_paths_new_name(const char *name)
-{
-    return strcmp(name, "retry-storm.lab") == 0 ? "overload.lab" : NULL;
-}
-
 static bool belongs_to(enum shelf category, const char *name)
 {
     size_t length = strlen(name), suffix = sizeof SUFFIX - 1;
@@ -249,9 +244,7 @@ static struct content *list_folders(const struct folders *folders, enum shelf ca
         for (uint32_t k = 0; k < found; k++) {
             if (((i > 0 || category == SHELF_BRIEFS) &&
                  !is_content_item(folder_items[k].path, category)) ||
-                (i > 0 && is_copy_of_bundled(folder_items[k].path, folders->path[0], category)) ||
-                (i == 0 && category == SHELF_WORLDS &&
-                 content_paths_new_name(strrchr(folder_items[k].path, '/') + 1))) {
+                (i > 0 && is_copy_of_bundled(folder_items[k].path, folders->path[0], category))) {
                 free(folder_items[k].path);
                 continue;
             }

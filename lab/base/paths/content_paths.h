@@ -91,8 +91,6 @@ uint32_t content_paths_order(enum shelf category, struct content *items, uint32_
 /* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and
  * `NUMBER English | Korean: id id ...`. A chapter may be empty, and chapters may share a lesson. */
 void content_paths_book(const struct content *lessons, uint32_t count, struct book *book);
-/* Returns the new name of a built-in file that was renamed, or NULL. The old file is not listed. */
-const char *content_paths_new_name(const char *name);
 /* Lists the items in one folder. */
 struct content *content_paths_in(const char *folder, enum shelf category, uint32_t *count);
 void content_paths_free(struct content *items, uint32_t count);
@@ -140,8 +138,5 @@ bool content_exists(const char *word);
  * or else the item with that name. The caller frees it. On failure, returns NULL and sets an
  * error that suggests the most similar name. */
 char *content_paths_world(const char *word, struct error *error);
-/* `rate-limit@0.8.0` is the file world-0.8.0.lab beside that lesson's world.lab. Returns that path,
- * which the caller frees, or NULL. */
-char *content_paths_find_versioned_world(const char *word);
 
 #endif

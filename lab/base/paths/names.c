@@ -126,8 +126,7 @@ static unsigned rank_name_match(const char *word, enum shelf category, const str
     short_name(item->path, name);
     if (strcmp(name, word) == 0 || strcmp(path_base_name(item->path), word) == 0)
         return item->own ? 2 : 1;
-    return !item->own && content_paths_new_name(word) &&
-           strcmp(path_base_name(item->path), content_paths_new_name(word)) == 0;
+    return 0;
 }
 
 static char *content_paths_find_item(enum shelf category, const char *word)
@@ -307,31 +306,11 @@ void content_expand_tilde(const char *word, char path[CONTENT_PATH_BYTES])
              home_folder ? word + 1 : word);
 }
 
-char *content_paths_find_versioned_world(const char *word)
-{
-    char lesson[CONTENT_PATH_BYTES] = "", path[CONTENT_PATH_BYTES] = "";
-    const char *version = strrchr(word, '@');
-    if (!version || version[1 + strspn(version + 1, "0123456789.")])
-        return NULL;
-    text_add_bytes(&TEXT(lesson), word, (size_t)(version - word));
-    char *world =
-        content_is_path(lesson) ? strdup(lesson) : content_paths_find(SHELF_LESSONS, lesson);
-    if (world && file_type_of(world) == FILE_TYPE_FOLDER)
-        text_printf(&TEXT(path), "%s/world-%s.lab", world, version + 1);
-    else if (world && strcmp(path_base_name(world), "world.lab") == 0)
-        text_printf(&TEXT(path), "%.*sworld-%s.lab", (int)(path_base_name(world) - world), world,
-                    version + 1);
-    free(world);
-    return path[0] && file_type_of(path) == FILE_TYPE_REGULAR ? strdup(path) : NULL;
-}
-
 bool content_exists(const char *word)
 {
     enum shelf category;
     char *path = file_type_of(word) != FILE_TYPE_MISSING ? strdup(word)
                                                          : content_paths_look_up(word, &category);
-    if (!path)
-        path = content_paths_find_versioned_world(word);
     free(path);
     return path != NULL;
 }
@@ -384,10 +363,8 @@ char *content_paths_world(const char *word, struct error *error)
     if (content_is_path(word))
         return is_folder ? world_file_in_folder(word) : strdup(word);
     char *item = strchr(word, '/') ? NULL : content_paths_look_up(word, &category);
-    if (!item) {
-        char *versioned = content_paths_find_versioned_world(word);
-        return versioned ? versioned : set_not_found_error(word, reason, error);
-    }
+    if (!item)
+        return set_not_found_error(word, reason, error);
     char *path = shelf_has_files(category) ? strdup(item) : world_file_in_folder(item);
     free(item);
     return path;

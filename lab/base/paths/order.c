@@ -216,10 +216,10 @@ uint32_t content_paths_order(enum shelf category, struct content *items, uint32_
 {
     struct topics *unused = topics ? NULL : xcalloc(1, sizeof *unused);
     struct ordering ordering = {.items = items, .count = count, .topics = topics ? topics : unused};
-    /* Only a copy of the data of 0.12.0 or earlier has such a file for its experiments. */
-    read_order_file(&ordering, category);
     if (category == SHELF_EXPERIMENTS)
         place_topic_experiments(&ordering);
+    else
+        read_order_file(&ordering, category);
     free(unused);
     return ordering.placed;
 }

@@ -125,7 +125,6 @@ struct experiment_control {
     const char *name;
     struct words label;
     struct experiment_filter when;
-    struct experiment_filter listed_when; /* Unlike `when`, this hides only the tab. */
     struct experiment_value values[EXPERIMENT_VALUES];
     int value_count;
     bool changes_code; /* One of its values defines or edits a route. */
@@ -202,10 +201,11 @@ struct experiment_role {
     struct experiment_guard guard;
 };
 
-enum plot_slot { PLOT_LOST, PLOT_LATENCY, PLOT_CAPACITY, PLOT_STRIP };
-#define PLOT_CHARTS PLOT_STRIP
+/* PLOT_AT_RISK is sampled like the charts, but only gives the pictures their scale. */
+enum plot_slot { PLOT_LOST, PLOT_LATENCY, PLOT_CAPACITY, PLOT_AT_RISK };
+#define PLOT_CHARTS PLOT_AT_RISK
 
-/* A `plot` or `strip` line. For each slot, the last line that applies is drawn. */
+/* A `plot` or `at-risk` line. For each slot, the last line that applies is drawn. */
 struct experiment_plot {
     enum plot_slot slot;
     int probe;           /* EXPERIMENT_NONE omits the chart. */
@@ -433,8 +433,6 @@ struct experiment_question {
     struct experiment_filter when; /* The settings under which `]` opens this question first. */
     bool has_filter;
     bool is_default; /* `--tradeoffs` alone prints this question. */
-    bool
-        is_earlier; /* Its file has the released system, for what the present one cannot express. */
 };
 
 struct experiment {

@@ -136,19 +136,6 @@ bool experiment_is_named_by_lesson(const struct experiment *experiment, const st
            strcmp(names.answer_experiment, experiment->name) == 0;
 }
 
-/* A user's lesson may name a tour that only the earlier system has. That file then replaces the
- * experiment, because an included one plays no tours. */
-static struct experiment *open_owner_of_tour(struct experiment *experiment, const char *name,
-                                             enum language language, struct text *error_text)
-{
-    const struct experiment *earlier = questions_find_earlier(experiment);
-    if (experiment_find_tour(experiment, name) || !earlier || !experiment_find_tour(earlier, name))
-        return experiment;
-    struct experiment *owner = open_experiment_file(earlier->path, language, error_text);
-    experiment_free(experiment);
-    return owner;
-}
-
 /* The front matter has `explore: EXPERIMENT [TOUR] [tradeoffs=EXPERIMENT] [question=NAME]`. Without
  * it, the lines are in world.lab, whose scheduled faults belong to the questions and are left out.
  */
@@ -194,8 +181,7 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
     *tour = experiment && experiment->tour_count ? &experiment->tours[0] : NULL;
     if (!experiment || !name[0])
         return experiment;
-    experiment = open_owner_of_tour(experiment, name, language, error_text);
-    *tour = experiment ? experiment_find_tour(experiment, name) : NULL;
+    *tour = experiment_find_tour(experiment, name);
     if (*tour)
         return experiment;
     append_front_matter_error(error_text, lesson, ERROR_EXPLORE_TOUR, name, language);

@@ -63,7 +63,7 @@ bool loader_finish_named_actions(struct experiment_loader *loader);
 /* --- Display lines (read_display.c) ----------------------------------------------------------- */
 
 bool loader_read_measure(struct experiment_loader *loader);
-bool loader_read_strip(struct experiment_loader *loader);
+bool loader_read_at_risk(struct experiment_loader *loader);
 bool loader_read_plot(struct experiment_loader *loader);
 bool loader_read_chart_name(struct experiment_loader *loader, enum plot_slot *slot);
 bool loader_read_view(struct experiment_loader *loader);

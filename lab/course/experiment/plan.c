@@ -88,9 +88,7 @@ bool plan_lists_control(const struct experiment *experiment, const struct experi
            (control == tab || plan->values[control] != experiment->defaults.values[control] ||
             (!experiment->controls[control].relieves &&
              plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
-                               &experiment->controls[control].when) &&
-             plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
-                               &experiment->controls[control].listed_when)));
+                               &experiment->controls[control].when)));
 }
 
 static bool is_typed_value(const struct experiment *experiment, const struct experiment_plan *plan,

@@ -20,8 +20,8 @@ bool plan_has_action(const struct experiment *experiment, const struct experimen
  * NULL. Such a run cannot be compared with others, so its row shows this instead of figures. */
 const struct words *plan_find_unsupported_reason(const struct experiment *experiment,
                                                  const struct experiment_plan *plan);
-/* Returns whether the control has a tab while `tab` is selected. Its `listed=` never hides a
- * control that is selected or changed. */
+/* Returns whether the control has a tab while `tab` is selected. A control that is selected or
+ * changed always has one. */
 bool plan_lists_control(const struct experiment *experiment, const struct experiment_plan *plan,
                         int tab, int control);
 /* `tab` is the selected control. EXPERIMENT_NONE meets only a filter that names no tab. */

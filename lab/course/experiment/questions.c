@@ -58,14 +58,6 @@ int questions_find_selected(const struct experiment *experiment)
     return 0;
 }
 
-struct experiment *questions_find_earlier(const struct experiment *experiment)
-{
-    for (int i = 0; i < questions_count(experiment); i++)
-        if (get_question(experiment, i)->is_earlier)
-            return get_question(experiment, i)->included;
-    return NULL;
-}
-
 int questions_find_default(const struct experiment *experiment)
 {
     for (int i = 0; i < questions_count(experiment); i++)

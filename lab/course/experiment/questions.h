@@ -23,8 +23,6 @@ int questions_parse_name(const struct experiment *experiment, const char *name,
                          struct error *error);
 /* Returns the question that is in `experiment->tradeoffs`, or else the first. */
 int questions_find_selected(const struct experiment *experiment);
-/* Returns the included experiment that is marked `earlier`, or NULL. */
-struct experiment *questions_find_earlier(const struct experiment *experiment);
 /* Returns what `--tradeoffs` prints: the `default` question, or else the file's first own table. */
 int questions_find_default(const struct experiment *experiment);
 /* Returns the first question whose `when=` or `tab=` fits the root's plan, or else the first. */

@@ -28,9 +28,6 @@ bool loader_read_measure(struct experiment_loader *loader)
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
         before_fault |= loader_accept_flag(loader, "before");
-        /* No setting has this index, so no tab shows the column, and only JSON has the value. */
-        if (loader_accept_flag(loader, "unlisted"))
-            measure.when.tabs = bitset_of(EXPERIMENT_CONTROLS);
         if (loader_accept_flag(loader, "instead") &&
             (!loader_read_guard(loader, &measure.replacement_guard) ||
              !loader_read_label(loader, &measure.replacement)))
@@ -60,6 +57,11 @@ bool loader_read_measure(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
+static const struct error_code NOT_AT_RISK[1] = {
+    {.message = {{"`{0}` does not count writes at risk; use a metric such as `at_risk_power`",
+                  "`{0}` 지표는 유실 위험이 있는 쓰기를 세지 않습니다. `at_risk_power` 같은 지표를 "
+                  "쓰세요"}}}};
+
 static bool read_plot_metric_and_label(struct experiment_loader *loader,
                                        struct experiment_plot *plot)
 {
@@ -68,6 +70,10 @@ static bool read_plot_metric_and_label(struct experiment_loader *loader,
     if (!loader_read_word(loader, &metric))
         return false;
     plot->probe = loader_add_measured_metric(loader, metric);
+    if (plot->probe != EXPERIMENT_NONE && plot->slot == PLOT_AT_RISK &&
+        strcmp(command_word(&loader->command, 0), "strip") != 0)
+        return (metric_name_of(metric).flags & METRIC_AT_RISK) ||
+               loader_fail_with_error(loader, NOT_AT_RISK, metric, NULL);
     if (plot->probe == EXPERIMENT_NONE || !loader_read_label(loader, &plot->label))
         return false;
     const char *total = loader_accept_option(loader, "threshold");
@@ -91,7 +97,7 @@ static bool read_plot_for_slot(struct experiment_loader *loader, enum plot_slot 
                                    .probe = EXPERIMENT_NONE,
                                    .total = EXPERIMENT_NONE,
                                    .line = loader->command.line};
-    bool is_omitted = slot != PLOT_STRIP && loader_accept_flag(loader, "none");
+    bool is_omitted = loader_accept_flag(loader, "none");
     if (!loader_check_list_capacity(loader, experiment->plot_count, EXPERIMENT_PLOTS, "plot") ||
         (!is_omitted && !read_plot_metric_and_label(loader, &plot)) ||
         !loader_read_filter_options(loader, &plot.when))
@@ -100,9 +106,9 @@ static bool read_plot_for_slot(struct experiment_loader *loader, enum plot_slot 
     return loader_expect_end_of_line(loader);
 }
 
-bool loader_read_strip(struct experiment_loader *loader)
+bool loader_read_at_risk(struct experiment_loader *loader)
 {
-    return read_plot_for_slot(loader, PLOT_STRIP);
+    return read_plot_for_slot(loader, PLOT_AT_RISK);
 }
 
 bool loader_read_chart_name(struct experiment_loader *loader, enum plot_slot *slot)
@@ -170,11 +176,6 @@ static bool read_caption_line(struct experiment_loader *loader, struct experimen
             !read_after_option(loader, line) ||
             !loader_read_last_actions(loader, "last", &line->last_actions) ||
             !loader_read_guard(loader, &line->guard))
-            return false;
-        /* This option is accepted for compatibility with released files, but ignored, because a
-         * caption always describes the present. */
-        const char *moment = loader_accept_option(loader, "moment");
-        if (moment && !loader_parse_moment(loader, moment, &(uint64_t){0}))
             return false;
     }
     return loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &line->text) &&

@@ -132,6 +132,10 @@ static const struct error_code REMEDY_VALUES[1] = {
     {.message = {{"`{0}` has relieves=, so give it two named values and no default=",
                   "relieves=가 있는 `{0}` 설정에는 default= 없이 이름 있는 값 두 개를 쓰세요"}}}};
 
+static const struct error_code RESERVED_SETTING[1] = {
+    {.message = {{"`{0}` is a reserved word; give the setting another name",
+                  "예약어 `{0}` 대신 다른 설정 이름을 쓰세요"}}}};
+
 bool loader_finish_control(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
@@ -162,6 +166,9 @@ static bool read_control_line(struct experiment_loader *loader)
                                     "control") ||
         !loader_read_name(loader, &control.name))
         return false;
+    /* These names are options of the lines that also take settings. */
+    if (word_listed(control.name, "when tab tight question"))
+        return loader_fail_with_error(loader, RESERVED_SETTING, control.name, NULL);
     if (experiment_find_control(experiment, control.name) != EXPERIMENT_NONE ||
         script_fields_find(&experiment->fields, control.name, strlen(control.name)) >= 0)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, control.name, NULL);
@@ -172,9 +179,6 @@ static bool read_control_line(struct experiment_loader *loader)
             if (!loader_parse_when_filter(loader, option, &control.when))
                 return false;
             has_when = true;
-        } else if ((option = loader_accept_option(loader, "listed"))) {
-            if (!loader_parse_when_filter(loader, option, &control.listed_when))
-                return false;
         } else if ((option = loader_accept_option(loader, "relieves"))) {
             int resource = loader_parse_cause(loader, option, false);
             if (resource == EXPERIMENT_NONE)
@@ -413,9 +417,10 @@ bool loader_read_line(struct experiment_loader *loader)
                    {"action-repair", read_repair_line},
                    {"action-role", read_role_line},
                    {"plot", loader_read_plot},
+                   {"at-risk", loader_read_at_risk},
+                   {"strip", loader_read_at_risk},
                    {"phase", loader_read_phase},
                    {"measure", loader_read_measure},
-                   {"strip", loader_read_strip},
                    {"headline", loader_read_headline},
                    {"warm-up", loader_read_warm_up},
                    {"settle", loader_read_settle},

@@ -54,10 +54,6 @@ static bool read_question_filter(struct experiment_loader *loader,
 {
     question->is_default = loader_accept_flag(loader, "default");
     const unsigned first = loader->word;
-    /* A released file may have a setting with the name of one of these options. */
-    if (experiment_find_control(loader->experiment, "when") != EXPERIMENT_NONE ||
-        experiment_find_control(loader->experiment, "tab") != EXPERIMENT_NONE)
-        return true;
     bool is_valid = loader_read_filter_options(loader, &question->when);
     question->has_filter = loader->word != first;
     return is_valid;
@@ -109,7 +105,6 @@ static bool read_tradeoffs_include(struct experiment_loader *loader, struct trad
     if (!question || !loader_read_word(loader, &name) ||
         (!loader->keeps_included && !open_included_file(loader, name, question)))
         return false;
-    question->is_earlier = loader_accept_flag(loader, "earlier");
     return read_question_filter(loader, question);
 }
 
@@ -186,7 +181,6 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
         table->selected_option = table->option_count;
         table->has_selected_option = true;
     }
-    option.is_appended = loader_accept_flag(loader, "appended");
     if (!read_settings_without_faults(loader, &option.plan, &option.controls, &option.tab))
         return false;
 
@@ -365,7 +359,7 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
         start = loader->word;
         before_fault |= loader_accept_flag(loader, "before");
         column->is_unranked |= loader_accept_flag(loader, "unranked");
-        column->is_appended |= loader_accept_flag(loader, "appended");
+        loader_accept_flag(loader, "appended");
         if (loader_accept_flag(loader, "verdict"))
             column->kind = TRADEOFFS_VERDICT;
         if (loader_accept_flag(loader, "capacity"))
@@ -373,9 +367,7 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
         const char *good = loader_accept_option(loader, "good");
         if (good && !loader_add_condition(loader, good, &column->good_condition))
             return false;
-        /* A released file may have a setting with this name. */
-        bool is_setting = experiment_find_control(loader->experiment, "tight") != EXPERIMENT_NONE;
-        const char *tight = is_setting ? NULL : loader_accept_option(loader, "tight");
+        const char *tight = loader_accept_option(loader, "tight");
         if (tight && !loader_add_condition(loader, tight, &column->tight_condition))
             return false;
         const char *best = loader_accept_option(loader, "best");
@@ -464,7 +456,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
     } parsers[] = {
         {"question", "tradeoffs question [NAME] \"TEXT\" [SETTING=VALUE...]",
          read_tradeoffs_question},
-        {"include", "tradeoffs include NAME FILE [earlier] [default]", read_tradeoffs_include},
+        {"include", "tradeoffs include NAME FILE [default]", read_tradeoffs_include},
         {"conditions", "tradeoffs conditions \"TEXT\"", read_tradeoffs_conditions},
         {"cumulative", "tradeoffs cumulative", read_tradeoffs_cumulative},
         {"option", "tradeoffs option NAME \"LABEL\" [SETTING=VALUE...]", read_tradeoffs_option},

@@ -52,7 +52,6 @@ struct tradeoffs_option {
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
     int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
-    bool is_appended;  /* JSON lists it last, so that released options keep their positions. */
     uint32_t line;
 };
 
@@ -68,7 +67,6 @@ struct tradeoffs_column {
     unsigned metric_flags; /* enum metric_flag */
     bool is_higher_better;
     bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
-    bool is_appended; /* JSON lists it last, so that released columns keep their positions. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
     uint32_t controls;
     /* The setting on which Explore opens a cell, or EXPERIMENT_NONE to use the option's. */

@@ -331,28 +331,6 @@ static uint64_t find_shortest_time_after(const struct warning_search *search, in
     return shortest_ns;
 }
 
-/* --- Charts ----------------------------------------------------------------------------------- */
-
-static void warn_about_undrawn_strip(const struct warning_search *search,
-                                     const struct experiment_plot *strip)
-{
-    static const struct error_code undrawn = {
-        .message = {{"`strip` draws no chart; to see {0}, replace `strip` with `plot capacity`",
-                     "`strip`은 차트를 그리지 않습니다. {0} 지표를 보려면 `strip`을 `plot "
-                     "capacity`로 바꾸세요"}}};
-    const struct experiment *experiment = search->experiment;
-    const char *metric = experiment->probes[strip->probe].metric;
-    if (metric_name_of(metric).flags & METRIC_AT_RISK)
-        return;
-    for (int i = 0; i < experiment->plot_count; i++)
-        if (experiment->plots[i].slot != PLOT_STRIP && experiment->plots[i].probe == strip->probe)
-            return;
-
-    struct error error;
-    error_set(&error, &undrawn, 0, metric);
-    report_error_as_warning(search, &error, strip->line);
-}
-
 /* --- Entry point ------------------------------------------------------------------------------ */
 
 static void warn_about_value(const struct warning_search *search, int control, int value)
@@ -414,7 +392,4 @@ void experiment_report_warnings(const struct experiment *experiment,
     for (int action = 0; action < experiment->action_count; action++)
         warn_about_action(&search, action);
     warn_about_identical_options(&search);
-    for (int i = 0; i < experiment->plot_count; i++)
-        if (experiment->plots[i].slot == PLOT_STRIP)
-            warn_about_undrawn_strip(&search, &experiment->plots[i]);
 }

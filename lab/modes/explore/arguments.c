@@ -12,31 +12,17 @@ int explore_find_argument_field(const struct script_fields *fields, const char *
     return equals ? script_fields_find(fields, arg, (size_t)(equals - arg)) : -1;
 }
 
-/* A released file may have a setting that is called `question`. */
-static bool is_question_argument(const struct experiment *root, const char *arg)
+static bool is_question_argument(const char *arg)
 {
-    return strncmp(arg, QUESTION_WORD, strlen(QUESTION_WORD)) == 0 &&
-           experiment_find_control(root, "question") == EXPERIMENT_NONE;
+    return strncmp(arg, QUESTION_WORD, strlen(QUESTION_WORD)) == 0;
 }
 
-bool explore_names_question(const struct experiment *experiment, const char *const *args, int count)
+bool explore_names_question(const char *const *args, int count)
 {
     for (int i = 0; i < count; i++)
-        if (is_question_argument(experiment_get_root(experiment), args[i]))
+        if (is_question_argument(args[i]))
             return true;
     return false;
-}
-
-struct experiment *explore_choose_system(struct experiment *root, const char *const *args,
-                                         int count, const char *compared)
-{
-    struct experiment *earlier = questions_find_earlier(root);
-    struct explore_position position;
-    struct error error;
-    if (earlier && !explore_parse_position(&position, root, args, count, compared, &error) &&
-        explore_parse_position(&position, earlier, args, count, compared, &error))
-        return earlier;
-    return root;
 }
 
 struct experiment *explore_apply_question_args(struct experiment *experiment,
@@ -48,7 +34,7 @@ struct experiment *explore_apply_question_args(struct experiment *experiment,
     struct error error = {0};
     int remaining_count = 0;
     for (int i = 0; i < *count && !error.id; i++) {
-        int index = is_question_argument(root, args[i])
+        int index = is_question_argument(args[i])
                         ? questions_parse_name(root, args[i] + strlen(QUESTION_WORD), &error)
                         : EXPERIMENT_NONE;
         if (index != EXPERIMENT_NONE)
@@ -59,7 +45,7 @@ struct experiment *explore_apply_question_args(struct experiment *experiment,
         int field = explore_find_argument_field(&fields, args[i]);
         if (field >= 0)
             script_field_parse(&fields.items[field], strchr(args[i], '=') + 1, language, &error);
-        else if (!is_question_argument(root, args[i]))
+        else if (!is_question_argument(args[i]))
             remaining[remaining_count++] = args[i];
     }
     *count = remaining_count;

@@ -6,11 +6,7 @@
 
 #define EXPLORE_ORDER_PREFIX "order="
 
-bool explore_names_question(const struct experiment *experiment, const char *const *args,
-                            int count);
-/* Returns the earlier system if only that accepts these arguments, or else `root`. */
-struct experiment *explore_choose_system(struct experiment *root, const char *const *args,
-                                         int count, const char *compared);
+bool explore_names_question(const char *const *args, int count);
 /* Applies the arguments that choose a question or set a field, and returns the experiment to
  * which the other arguments apply. These are stored in `remaining`. On failure, returns NULL
  * with the reason in `error_text`. */

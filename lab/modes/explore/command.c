@@ -138,19 +138,6 @@ static void write_row_json(struct json *json, const struct explore *explore, int
     free(script);
 }
 
-/* A script that was written for the earlier system still finds its keys. Their values are null,
- * because they do not describe this run. */
-static void write_earlier_settings_json(struct json *json, const struct experiment *experiment)
-{
-    const struct experiment *earlier = questions_find_earlier(experiment);
-    if (!earlier || experiment->parent)
-        return;
-
-    for (int i = 0; i < earlier->control_count; i++)
-        if (experiment_find_control(experiment, earlier->controls[i].name) == EXPERIMENT_NONE)
-            json_null(json, earlier->controls[i].name);
-}
-
 static void write_table_json(const struct explore *explore, const int *values, int count)
 {
     const struct experiment *experiment = explore->experiment;
@@ -170,7 +157,6 @@ static void write_table_json(const struct explore *explore, const int *values, i
     for (int i = 0; i < experiment->control_count; i++)
         if (plan_has_control(experiment, plan, i))
             write_value_name(&json, experiment->controls[i].name, experiment, plan, i);
-    write_earlier_settings_json(&json, experiment);
     json_close(&json, '}');
     write_faults_json(&json, "faults", experiment, plan, UINT32_MAX);
     if (plan->moment_ns)

@@ -2,13 +2,13 @@
 #include "lab/modes/explore/mode.h"
 
 #include "lab/app/open/address_messages.h"
-#include "lab/course/experiment/changes.h"
 #include "lab/course/path/path.h"
 #include "lab/modes/explore/location.h"
 #include "lab/modes/explore/resume.h"
 #include "lab/modes/explore/screen.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/tui/term/host.h"
+#include "lab/version.h"
 
 static bool is_experiment_name(const char *name)
 {
@@ -21,25 +21,33 @@ static bool is_experiment_name(const char *name)
     return exists;
 }
 
-static void warn_changed_experiment(struct model *model, const char *version)
+static void warn_about_other_version(struct model *model, const char *version, const char *dropped)
 {
-    if (!experiment_has_changed_since(explore_get_state(model)->experiment, version))
-        return;
-
-    /* The change may explain an earlier message, such as a move that is no longer possible. */
-    char earlier[LINE_BYTES] = "";
+    char notice[sizeof model->message] = "";
+    struct text text = TEXT(notice);
+    text_printf(&text,
+                tr(model->language, "This link is from version %s, so results may differ.",
+                   "%s 버전에서 만든 링크이므로 결과가 다를 수 있습니다."),
+                version);
+    language_clean(&text, 0);
+    if (dropped[0])
+        text_printf(&text,
+                    tr(model->language, "\nThis version does not have %s.",
+                       "\n현재 버전에 없어 제외한 부분: %s."),
+                    dropped);
+    /* The version may explain an earlier message, such as a move that is no longer possible. */
     if (model->message[0])
-        text_printf(&TEXT(earlier), "\n%s", model->message);
-    model_tell(model,
-               tr(model->language,
-                  "The experiment has changed since this link (%s), so results may differ.%s",
-                  "이 링크(%s)를 만든 뒤 실험이 바뀌어 결과가 다를 수 있습니다.%s"),
-               version, earlier);
+        text_printf(&text, "\n%s", model->message);
+    model_tell(model, "%s", notice);
 }
 
 static bool explore_mode_open_address(struct model *model, const struct address *address)
 {
-    if (explore_open_from_address(model, address)) {
+    /* In a link of this version, or without one, an unknown part is a typing mistake. */
+    const bool is_other_version =
+        address->version[0] && strcmp(address->version, OUTAGE_VERSION) != 0;
+    char dropped[LINE_BYTES] = "";
+    if (explore_open_from_address(model, address, is_other_version ? &TEXT(dropped) : NULL)) {
         const struct experiment_tour *tour = explore_get_state(model)->tour;
         address_mark_used(model, ADDRESS_EXPLORE | ADDRESS_COMPARE);
         if (address->embed)
@@ -50,7 +58,8 @@ static bool explore_mode_open_address(struct model *model, const struct address 
             address_mark_used(model, ADDRESS_TOUR);
         explore_restore_tour_stop(model, address);
         resume_complete_address(model);
-        warn_changed_experiment(model, address->version);
+        if (is_other_version)
+            warn_about_other_version(model, address->version, dropped);
         return true;
     }
     char name[ADDRESS_NAME_BYTES] = "", reason_text[LINE_BYTES] = "";

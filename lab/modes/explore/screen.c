@@ -56,9 +56,7 @@ static struct experiment *apply_request(struct experiment *root,
     }
     const char **rest = (const char **)xcalloc((size_t)count + 1, sizeof *rest);
     struct experiment *experiment = explore_apply_question_args(
-        request->question && root->question_count
-            ? questions_select(root, question)
-            : explore_choose_system(root, request->arguments, count, request->compared_setting),
+        request->question && root->question_count ? questions_select(root, question) : root,
         request->arguments, &count, rest, language, reason);
     if (experiment && !explore_parse_position(position, experiment, rest, count,
                                               request->compared_setting, &error)) {
@@ -163,7 +161,47 @@ bool explore_open_from_request(struct model *model, const struct explore_request
     return true;
 }
 
-bool explore_open_from_address(struct model *model, const struct address *address)
+static bool is_request_valid(const struct explore_request *request)
+{
+    const struct experiment_tour *tour;
+    struct explore_position position;
+    char reason[LINE_BYTES] = "";
+    struct experiment *experiment =
+        explore_load_experiment(request, &tour, &position, LANGUAGE_EN, &TEXT(reason));
+    const bool is_valid = experiment != NULL;
+    experiment_free(experiment);
+    return is_valid;
+}
+
+static void append_dropped_part(struct text *dropped, const char *prefix, const char *part)
+{
+    text_printf(dropped, "%s`%s%s`", dropped->used ? ", " : "", prefix, part);
+    language_clean(dropped, 0);
+}
+
+/* Removes what the experiment rejects from a request, whose arguments are in `arguments`. Each one
+ * is tried after those that were kept, because a field or a repair depends on an earlier one. */
+static void drop_invalid_parts(struct explore_request *request, const char **arguments,
+                               struct text *dropped)
+{
+    const struct explore_request whole = *request;
+    request->compared_setting = NULL;
+    request->argument_count = 0;
+    for (int i = 0; i < whole.argument_count; i++) {
+        arguments[request->argument_count++] = arguments[i];
+        if (!is_request_valid(request))
+            append_dropped_part(dropped, "", arguments[--request->argument_count]);
+    }
+
+    request->compared_setting = whole.compared_setting;
+    if (request->compared_setting && !is_request_valid(request)) {
+        append_dropped_part(dropped, "compare=", request->compared_setting);
+        request->compared_setting = NULL;
+    }
+}
+
+bool explore_open_from_address(struct model *model, const struct address *address,
+                               struct text *dropped)
 {
     char arguments[MAX_LINK_ARGUMENTS][ADDRESS_NAME_BYTES] = {""};
     const char *list = address->explore, *pointers[MAX_LINK_ARGUMENTS];
@@ -172,20 +210,24 @@ bool explore_open_from_address(struct model *model, const struct address *addres
          count < MAX_LINK_ARGUMENTS && text_list_next(&list, arguments[count], sizeof arguments[0]);
          count++)
         pointers[count] = arguments[count];
-    bool opened = explore_open_from_request(
-        model, &(struct explore_request){.name = arguments[0],
-                                         .arguments = pointers + 1,
-                                         .tour = address->tour,
-                                         .is_on_path = strcmp(address->step, PATH_TOUR_STEP) == 0,
-                                         .argument_count = count ? count - 1 : 0,
-                                         .compared_setting =
-                                             address->compare[0] ? address->compare : NULL});
+    struct explore_request request = {.name = arguments[0],
+                                      .arguments = pointers + 1,
+                                      .tour = address->tour,
+                                      .is_on_path = strcmp(address->step, PATH_TOUR_STEP) == 0,
+                                      .argument_count = count ? count - 1 : 0,
+                                      .compared_setting =
+                                          address->compare[0] ? address->compare : NULL};
+    if (dropped && !is_request_valid(&request))
+        drop_invalid_parts(&request, pointers + 1, dropped);
+
+    bool opened = explore_open_from_request(model, &request);
     const bool opens_steps = strcmp(address->step, ADDRESS_SETTINGS_STEP) == 0;
     if (opened && (opens_steps || strcmp(address->step, TRADEOFFS_STEP) == 0)) {
         const struct experiment *experiment = explore_get_state(model)->experiment;
-        tradeoffs_open_question(model, explore_names_question(experiment, pointers, count)
-                                           ? questions_find_selected(experiment)
-                                           : questions_find_default(experiment));
+        tradeoffs_open_question(model,
+                                explore_names_question(request.arguments, request.argument_count)
+                                    ? questions_find_selected(experiment)
+                                    : questions_find_default(experiment));
         if (opens_steps)
             tradeoffs_open_recommended_notes(explore_get_state(model));
     }

@@ -27,7 +27,10 @@ struct experiment *explore_load_experiment(const struct explore_request *request
                                            enum language language, struct text *reason);
 /* These return false with the reason in the model's message. */
 bool explore_open_from_request(struct model *model, const struct explore_request *request);
-bool explore_open_from_address(struct model *model, const struct address *address);
+/* With `dropped`, a setting, value or fault that the experiment rejects is left out and listed
+ * there. If it is NULL, such a link fails. */
+bool explore_open_from_address(struct model *model, const struct address *address,
+                               struct text *dropped);
 /* Completes the open experiment's table or answer, and prints it without reading a line. */
 void explore_print_results(struct model *model);
 

@@ -436,13 +436,10 @@ static const struct action keys[] = {{.also = planning_keys, .here = is_planning
 
 static const struct action offers[] = {
     {"g", IN_HELP, {"Study group", "스터디 모임"}, .call = open_agenda, .on = SHOWS_LESSONS},
-    /* Earlier releases used `n`, so it still works, except on screens where it partitions the
-     * network. */
     {"N",
      IF_ROOM,
      {"take a note", "메모"},
      .call = note_open,
-     .second = 'n',
      .on = SHOWS_WORK,
      .group = KEYS_MEETING,
      .here = meeting_is_unfinished},
@@ -460,8 +457,6 @@ static const struct action offers[] = {
      .on = SHOWS_WORK,
      .group = KEYS_MEETING,
      .here = meeting_can_end_early},
-    /* Earlier releases used this key too. It is not listed, because browsers reserve it. */
-    {"Ctrl-N", UNLISTED, .call = note_open, .on = SHOWS_WORK, .here = meeting_is_unfinished},
     {"y",
      IN_HELP,
      {"copy a link", "링크 복사"},

@@ -127,12 +127,6 @@ static void planner_choice_discuss_rest(struct model *model)
     planner_review_continue(model);
 }
 
-static void planner_choice_select_discussion(struct model *model)
-{
-    planner_choice_select(
-        model, planner_choice_to_row(planner_choice_get_question(model), PLANNER_CHOICE_DISCUSS));
-}
-
 static void planner_choice_go_back(struct model *model)
 {
     if (planner_draft_of(model)->count > 1)
@@ -148,8 +142,6 @@ static const struct action planner_choice_keys[] = {
      {"discuss the rest", "나머지는 토론"},
      .call = planner_choice_discuss_rest,
      .here = planner_choice_has_rest},
-    /* Earlier releases gave the discussion this digit. */
-    {"0", UNLISTED, .call = planner_choice_select_discussion},
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = planner_choice_go_back},
     {.also = field_global_keys},
     {0}};

@@ -8,7 +8,6 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
-#include "lab/cli/earlier_world.h"
 #include "lab/session/runner/runner.h"
 #include "lab/tools/sweep/sweep_plan.h"
 
@@ -135,9 +134,7 @@ static bool parse_options(struct sweep *sweep, int argc, char **argv)
     }
     if (argc - optind != 1)
         return report_usage_error(sweep, argc - optind > 1 ? argv[optind + 1] : "");
-    int file = optind;
-    earlier_world_substitute(argc, argv, file, options, sweep->plan.language);
-    sweep->plan.file = argv[file];
+    sweep->plan.file = argv[optind];
     return sweep_output_open(&sweep->output, sweep->plan.file);
 }
 

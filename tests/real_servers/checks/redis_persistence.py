@@ -219,7 +219,7 @@ def the_aof_is_rewritten_from_its_minimum_size(workspace: Workspace, rows: dict[
             redis.wait_for_rewrite()
             redis.call("CONFIG RESETSTAT")
         # By default, Redis would rewrite the file at 64 MiB.
-        append(redis, {"never": 65, "64mb": 63, "16mb": 15, "early": 15}[value])
+        append(redis, {"never": 65, "64mb": 63, "early": 15}[value])
         # Redis looks at the size ten times a second.
         workspace.sleep(0.5)
         expect_equal(redis.info("aof_rewrites"), "0", f"early rewrites with `{setting}`")

@@ -111,11 +111,7 @@ void brief_evaluation_print_json(const struct brief_trying *evaluation, enum lan
     const struct brief_result *result = evaluation->result;
     char line[200] = "";
     struct json json = {.file = stdout};
-
-    /* This text gives the budget only in its own currency, as released versions did. */
-    char money[48] = "";
-    brief_money_add(&TEXT(money), brief, result->budget, language);
-    TEXT_TEMPLATE(&TEXT(line), tr(language, "At most {0} a month", "월 {0} 이하"), money);
+    brief_budget_add(&TEXT(line), brief, result->budget, language);
 
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.brief/1");

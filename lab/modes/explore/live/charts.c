@@ -38,14 +38,12 @@ bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
 {
     static const enum status_field fields[] = {[PLOT_LOST] = STATUS_LOST,
                                                [PLOT_LATENCY] = STATUS_LATENCY,
-                                               [PLOT_CAPACITY] = STATUS_THROUGHPUT,
-                                               [PLOT_STRIP] = STATUS_THROUGHPUT};
+                                               [PLOT_CAPACITY] = STATUS_THROUGHPUT};
     const struct look *snapshot =
         explore->player.snapshot ? &explore->player.snapshot->current : NULL;
     int index = find_plot_line(explore, slot);
-    for (int other = PLOT_CHARTS; slot == PLOT_STRIP && index == EXPERIMENT_NONE && other-- > 0;)
-        if (live_chart_choose(chart, explore, (enum plot_slot)other))
-            return true;
+    if (index == EXPERIMENT_NONE && slot == PLOT_AT_RISK)
+        return false;
     if (index == EXPERIMENT_NONE) {
         *chart = panel_make_status_chart(snapshot, fields[slot]);
         if (snapshot && chart->counts_loss && explore_counts_orders(snapshot))
@@ -152,14 +150,14 @@ static bool add_row_run(struct panel *panel, const struct player *player,
 int64_t live_chart_find_max_at_risk(const struct explore *explore)
 {
     const struct player *player = &explore->player;
-    struct panel_chart strip;
+    struct panel_chart at_risk;
     int64_t max = 0;
-    if (!live_chart_choose(&strip, explore, PLOT_STRIP) || !(strip.metric_flags & METRIC_AT_RISK))
+    if (!live_chart_choose(&at_risk, explore, PLOT_AT_RISK))
         return 0;
     for (int i = 0; i < player->row_count; i++) {
         const struct panel_run run = live_row_make_run(player->rows[i]);
         for (uint32_t k = player_shows_row(player, player->rows[i]) ? run.count : 0; k-- > 0;) {
-            const struct panel_sample sample = read_row_sample(&run, &strip, k);
+            const struct panel_sample sample = read_row_sample(&run, &at_risk, k);
             if (!sample.is_down && sample.value > max)
                 max = sample.value;
         }
@@ -222,8 +220,8 @@ static void add_plan_events(struct panel *panel, const struct explore *explore)
 /* A replica's sync also takes a snapshot, so snapshots are marked only beside writes at risk. */
 static bool marks_snapshots(const struct explore *explore)
 {
-    struct panel_chart strip;
-    return live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
+    struct panel_chart at_risk;
+    return live_chart_choose(&at_risk, explore, PLOT_AT_RISK);
 }
 
 /* A background save holds the data from the time of its fork. */

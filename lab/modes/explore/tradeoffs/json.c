@@ -97,36 +97,6 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
     json_close(json, '}');
 }
 
-/* Returns the index of the column that JSON lists at this position. The web page, which gets no
- * scripts, keeps the order of the screen. */
-static int find_json_column(const struct tradeoffs_report *report, int position, bool has_scripts)
-{
-    if (!has_scripts)
-        return position;
-    for (int appended = 0; appended <= 1; appended++)
-        for (int i = 0; i < report->table->column_total; i++) {
-            const int index = report->table->column_order[i];
-            if (index < report->computed_columns &&
-                report->table->columns[index].is_appended == appended && position-- == 0)
-                return index;
-        }
-    return 0;
-}
-
-static int find_json_option(const struct tradeoffs_report *report, int position, bool has_scripts)
-{
-    if (!has_scripts)
-        return position;
-    for (int appended = 0; appended <= 1; appended++)
-        for (int i = 0; i < report->table->option_total; i++) {
-            const int index = report->table->option_order[i];
-            if (index < report->computed_options &&
-                report->table->options[index].is_appended == appended && position-- == 0)
-                return index;
-        }
-    return 0;
-}
-
 static void write_highlights_json(struct json *json, const struct tradeoffs_highlight *highlights,
                                   int count, enum language language)
 {
@@ -160,10 +130,8 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     }
     json_open(json, "cells", '[');
     for (int column = 0; column < report->computed_columns; column++)
-        write_tradeoffs_cell_json(
-            json, report,
-            (struct tradeoffs_cell){index, find_json_column(report, column, has_scripts)},
-            has_scripts);
+        write_tradeoffs_cell_json(json, report, (struct tradeoffs_cell){index, column},
+                                  has_scripts);
     json_close(json, ']');
     json_close(json, '}');
 }
@@ -264,7 +232,7 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     write_fields_json(json, report);
     json_open(json, "columns", '[');
     for (int position = 0; position < report->computed_columns; position++) {
-        int i = find_json_column(report, position, has_scripts);
+        int i = position;
         const struct tradeoffs_column *column = &table->columns[i];
         json_open(json, NULL, '{');
         json_string(json, "name", column->name);
@@ -276,8 +244,7 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     json_close(json, ']');
     json_open(json, "options", '[');
     for (int i = 0; i < report->computed_options; i++)
-        write_tradeoffs_option_json(json, report, find_json_option(report, i, has_scripts),
-                                    has_scripts);
+        write_tradeoffs_option_json(json, report, i, has_scripts);
     json_close(json, ']');
     if (report->limits)
         write_chart_json(json, report);

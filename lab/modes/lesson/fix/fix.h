@@ -31,10 +31,8 @@ struct fix {
     struct key key_after_replay;
     uint64_t since_draw_ns;
     struct session
-        *code_session;      /* The selected row's session at 0 s, while its code is being edited. */
-    bool is_default_choice; /* In --plain, an empty line selected option 1, and nothing was typed
-                               since. */
-    uint64_t plain_end_ns;  /* When the replay of --plain ended, or TIME_NEVER before that. */
+        *code_session;     /* The selected row's session at 0 s, while its code is being edited. */
+    uint64_t plain_end_ns; /* When the replay of --plain ended, or TIME_NEVER before that. */
 };
 
 extern const struct screen fix_screen, replay_screen;

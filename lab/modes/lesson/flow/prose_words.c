@@ -152,16 +152,6 @@ void prose_format_live(struct text *out, const struct model *model, const char *
     prose_format_with(out, prose, fill_prose_placeholder, &(struct filler){model, true});
 }
 
-/* Older lessons state the misconception as a fragment, which alone would read like a fact. */
-void prose_add_miss(struct text *out, const struct model *model, const char *miss)
-{
-    bool is_fragment = miss[0] && !strchr(".?!", miss[strlen(miss) - 1]);
-    if (is_fragment)
-        text_add(out, tr(model->language, "You may have assumed: ", "이렇게 생각하셨나요? "));
-    prose_format(out, model, miss);
-    text_add(out, is_fragment ? "." : "");
-}
-
 void prose_add(struct text *out, const struct model *model, const char *prose)
 {
     char marked[PROSE_BYTES];

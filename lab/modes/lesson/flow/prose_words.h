@@ -14,8 +14,6 @@ void prose_format_live(struct text *out, const struct model *model, const char *
 /* Like prose_format(), but the caller supplies the values of the placeholders. */
 void prose_format_with(struct text *out, const char *prose, lesson_fill *fill_placeholder,
                        void *user);
-/* Appends the text of a `miss`, with style marks, as a sentence that addresses the reader. */
-void prose_add_miss(struct text *out, const struct model *model, const char *miss);
 /* Appends prose without style marks. */
 void prose_add(struct text *out, const struct model *model, const char *prose);
 

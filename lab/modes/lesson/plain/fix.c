@@ -327,7 +327,6 @@ bool plain_fix_handle_line(struct model *model, const char *line)
 {
     bool is_undo =
         strcmp(line, "0") == 0 || strcmp(line, "undo") == 0 || strcmp(line, "되돌리기") == 0;
-    fix_of(model)->is_default_choice = false;
     if (plain_is_hint(line)) {
         print_hint(model);
     } else if (is_undo || strcmp(line, "9") == 0) {
@@ -362,7 +361,6 @@ static bool needs_choice(const struct model *model)
 static void select_first_option(struct model *model)
 {
     choose_sources(model, SOURCE_BIT(0));
-    fix_of(model)->is_default_choice = true;
     puts(tr(model->language,
             "Option 1 is selected. Press Enter to apply it, or type another number.",
             "1번 대응책을 선택했습니다. Enter로 적용하거나 다른 번호를 입력하세요."));
@@ -404,8 +402,5 @@ enum plain_way plain_fix(struct model *model)
         }
 
         run_selection(model);
-        /* Scripts for earlier releases pass this step with two empty lines. */
-        if (fix_of(model)->is_default_choice && !isatty(fileno(stdin)))
-            return PLAIN_LINE;
     }
 }

@@ -160,7 +160,7 @@ void plain_verdict(const struct model *model, uint32_t index)
     printf("%s\n", flow_verdict_name(verdict, language));
     if (miss) {
         char sentence[PROSE_BYTES];
-        prose_add_miss(&TEXT(sentence), model, miss);
+        prose_format(&TEXT(sentence), model, miss);
         plain_prose(model, sentence);
     }
     bool is_map = flow_question_at(model, index)->form == QUESTION_MAP;

@@ -20,7 +20,7 @@ static const char *verdict_get_feedback(struct frame_context *frame, uint32_t in
     if (!miss || !miss[0])
         return NULL;
 
-    prose_add_miss(&TEXT(sentence), frame->model, miss);
+    prose_format(&TEXT(sentence), frame->model, miss);
     return frame_context_print(frame, "%s", sentence);
 }
 

@@ -256,9 +256,6 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                       .useful = has_several_settings},
                                      {"Up", UNLISTED, {"", ""}, .step = select_setting, .by = -1},
                                      {"Tab", UNLISTED, {"", ""}, .step = select_setting, .by = 1},
-                                     /* Earlier releases used this key. It is not listed, because
-                                      * browsers reserve it. */
-                                     {"Ctrl-R", UNLISTED, .call = press_reset},
                                      {"Ctrl-X",
                                       ON_LINE,
                                       {"reset to the lesson's values", "강의 값으로 되돌리기"},

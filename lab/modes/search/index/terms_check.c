@@ -66,10 +66,7 @@ static void terms_check_cues(struct terms_checker *checker, const char *cues,
 
     char phrase[SEARCH_NAME_BYTES];
     text_add_bytes(&TEXT_CLEARED(phrase), mistake, strcspn(mistake, "|+,"));
-
-    /* Files written for 0.13.0 may name these concepts, which the ranking does not need. */
-    if (!list_has("$story,$scene,$telltale,$chore,$everyday", phrase))
-        terms_report_name(checker, &terms_bad_cue, phrase);
+    terms_report_name(checker, &terms_bad_cue, phrase);
 }
 
 static void terms_check_names(struct terms_checker *checker, const char *list)

@@ -163,9 +163,8 @@ static void the_released_note_key_works_but_is_not_listed(void **state)
     page_resize(lab, 120, 40);
     type(lab, "?");
     assert_shows(lab, "take a note");
-    assert_hides(lab, "Ctrl-N");
     press(lab, KEY_CODE_ESCAPE);
-    send_key(lab, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'n', .control = true});
+    type(lab, "N");
     assert_true(model_asks_line(&lab->model));
     page_resize(lab, 40, PHONE_ROWS);
     page_assert_nothing_cut(lab);

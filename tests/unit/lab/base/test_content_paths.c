@@ -237,8 +237,6 @@ static void no_name_hides_another_silently(void **state)
         }
         content_paths_free(list, count);
     }
-    assert_shell(0, "cd $s && $o run worlds/retry-storm.lab --until 1s --quiet", "");
-    assert_shell(0, "$o run retry-storm.lab --until 1s --quiet && $o list", "overload");
     assert_shell(
         0, "cd a && cp worlds/two-redis.lab worlds/taxi.lab && $o run taxi --until 1s --quiet",
         "worlds/taxi.lab");

@@ -81,8 +81,7 @@ static void an_experiment_does_not_shadow_other_names(void **state)
     (void)state;
     static const char *const cases[][2] = {{"keep-alive", "/08-keep-alive"},
                                            {"spof", "/12-spof"},
-                                           {"dirty-read", "/worlds/dirty-read.lab"},
-                                           {"retry-storm.lab", "/worlds/overload.lab"}};
+                                           {"dirty-read", "/worlds/dirty-read.lab"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char *path = open_resolve_path(cases[i][0], &(enum shelf){0});
         assert_non_null(strstr(path, cases[i][1]));

@@ -39,23 +39,29 @@ static struct where released_copy(void)
 
 /* --- progress --------------------------------------------------------------------------------- */
 
+/* The first line names the format, which is always the newest one in a new export. */
+static void assert_same_records(const char *exported, const char *released)
+{
+    assert_string_equal(strchr(exported, '\n'), strchr(released, '\n'));
+}
+
 /* What the same version exported of a file. */
 static const struct {
-    const char *file, *text, *header;
+    const char *file, *text;
     const char *retro; /* This is NULL if the file has no meeting. */
 } kept[] = {
-    {"progress-4.db", "progress-2.txt", "outage-progress 2\n", "지영"},
-    {"progress-5.db", "progress-3.txt", "outage-progress 3\n", "나 님, 다 님 (370건 차이)"},
-    {"progress-6.db", "progress-4.txt", "outage-progress 4\n", "나 님, 다 님 (370건 차이)"},
-    {"progress-0.7.0.db", "progress-0.7.0.txt", "outage-progress 2\n", NULL},
-    {"progress-0.8.0.db", "progress-0.8.0.txt", "outage-progress 2\n", NULL},
-    {"progress-0.9.0.db", "progress-0.9.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
-    {"progress-0.10.0.db", "progress-0.10.0.txt", "outage-progress 2\n", NULL},
-    {"progress-0.11.0.db", "progress-0.11.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
-    {"progress-0.12.0.db", "progress-0.12.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
-    {"progress-0.13.0.db", "progress-0.13.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
-    {"progress-0.14.0.db", "progress-0.14.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
-    {"progress-0.15.0.db", "progress-0.15.0.txt", "outage-progress 4\n", NULL},
+    {"progress-4.db", "progress-2.txt", "지영"},
+    {"progress-5.db", "progress-3.txt", "나 님, 다 님 (370건 차이)"},
+    {"progress-6.db", "progress-4.txt", "나 님, 다 님 (370건 차이)"},
+    {"progress-0.7.0.db", "progress-0.7.0.txt", NULL},
+    {"progress-0.8.0.db", "progress-0.8.0.txt", NULL},
+    {"progress-0.9.0.db", "progress-0.9.0.txt", "전원 차단은 다릅니다"},
+    {"progress-0.10.0.db", "progress-0.10.0.txt", NULL},
+    {"progress-0.11.0.db", "progress-0.11.0.txt", "전원 차단은 다릅니다"},
+    {"progress-0.12.0.db", "progress-0.12.0.txt", "전원 차단은 다릅니다"},
+    {"progress-0.13.0.db", "progress-0.13.0.txt", "전원 차단은 다릅니다"},
+    {"progress-0.14.0.db", "progress-0.14.0.txt", "전원 차단은 다릅니다"},
+    {"progress-0.15.0.db", "progress-0.15.0.txt", NULL},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -67,8 +73,7 @@ static void a_progress_file_keeps_every_record(void **state)
         snprintf(place.file, sizeof place.file, "%s/%s", place.folder, kept[i].file);
         snprintf(line, sizeof line, "cat %s", kept[i].text);
         strcpy(wanted, shell(&place, line));
-        assert_memory_equal(wanted, kept[i].header, strlen(kept[i].header));
-        assert_string_equal(outage(&place, "progress export", 0), wanted);
+        assert_same_records(outage(&place, "progress export", 0), wanted);
         if (kept[i].retro) {
             outage(&place, "retro --lang ko", 0);
             assert_says(kept[i].retro);
@@ -87,7 +92,7 @@ static void an_exported_text_is_taken_whole(void **state)
         strcpy(wanted, shell(&place, line));
         snprintf(line, sizeof line, "progress import %s", kept[i].text);
         outage(&place, line, 0);
-        assert_string_equal(outage(&place, "progress export", 0), wanted);
+        assert_same_records(outage(&place, "progress export", 0), wanted);
         place_remove(&place);
     }
 }
@@ -150,7 +155,7 @@ static void a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen(void
     assert_true(unfinished.under_way);
     char *text = text_of(progress);
     assert_non_null(strstr(text, "lines=\"# tried 2,4,5,0 set cache save=\\\"1 1\\\"\\n\""));
-    assert_string_equal(text, shell(&place, "cat progress-0.7.0.txt"));
+    assert_same_records(text, shell(&place, "cat progress-0.7.0.txt"));
     free(text);
     progress_close(progress);
     close_lab(lab);
@@ -171,7 +176,7 @@ static void the_tried_options_of_an_unfinished_fix_survive_the_home_screen(void 
     assert_true(standing.under_way);
     char *text = text_of(progress);
     assert_non_null(strstr(text, "lines=\"# tried @f18b2173,@f894b0a5,@a630f3fe\\n\""));
-    assert_string_equal(text, shell(&place, "cat progress-0.8.0.txt"));
+    assert_same_records(text, shell(&place, "cat progress-0.8.0.txt"));
     free(text);
     progress_close(progress);
     close_lab(lab);
@@ -354,177 +359,6 @@ static void the_users_own_lesson_goes_on(void **state)
     place_remove(&place);
 }
 
-/* `outage new` wrote these folders, and authors keep editing them after an update. */
-static void what_outage_new_wrote_still_passes_the_check(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    shell(&place, "cp -r \"$OUTAGE_SOURCE\"/tests/released/authored-0.6.0 .");
-    outage(&place,
-           "check --seeds 1 --lang en authored-0.6.0/lessons/19-mine "
-           "authored-0.6.0/on-call/13-mine authored-0.6.0/briefs/mine",
-           0);
-    assert_says("3 passed, 0 failed");
-    shell(&place, "rm -r authored-0.6.0");
-    place_remove(&place);
-}
-
-/* The check also runs the Fix step, whose goals must fail without a change and pass with one. */
-static void an_edited_lesson_with_a_fix_step_still_passes_the_check(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    outage(&place,
-           "check --seeds 1 --lang en "
-           "\"$OUTAGE_SOURCE\"/tests/released/authored-0.7.0/lessons/101-carts",
-           0);
-    assert_says("1 passed, 0 failed");
-    place_remove(&place);
-}
-
-#define AUTHORED_0_8_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.8.0/"
-
-/* The input picks two suggestions of `## try`, and later reruns the act with `own` values. */
-/* Removes the text from `start` up to the keys of Fix. */
-static void remove_fix_summary(char *output, const char *start)
-{
-    char *from = strstr(output, start);
-    assert_non_null(from);
-    const char *keys = strstr(from, "\nh  ");
-    assert_non_null(keys);
-    memmove(from, keys, strlen(keys) + 1);
-}
-
-static void a_lesson_with_try_and_own_values_plays_as_it_did(void **state)
-{
-    (void)state;
-    static const char *const languages[] = {"en", "ko"};
-    for (size_t i = 0; i < sizeof languages / sizeof *languages; i++) {
-        struct where place = place_make();
-        char line[800];
-        outage(&place, "check --seeds 1 --lang en " AUTHORED_0_8_0 "lessons/101-sessions", 0);
-        assert_says("1 passed, 0 failed");
-        /* 0.8.0 left out that each fsync writes whole blocks.  It also had other names for the
-         * steps, and did not list a verdict's changes. */
-        snprintf(
-            line, sizeof line,
-            "sed 's/606 KB/651 KB/;s/7 brief/7 Scenario/;s/7 try/7 Try it/;s/7 predict/7 Guess/;"
-            "s/7 watch/7 Watch/;s/7 explain/7 Why/;s/7 vary/7 Fix/;"
-            "s/7 해보기/7 실험/;s/7 설명/7 해설/;s/7 바꾸기/7 해결/;"
-            "s/^Passed/Changes: set cache appendonly=yes\\\n&/;"
-            "s/^통과했/변경: set cache appendonly=yes\\\n&/' " AUTHORED_0_8_0 "plain-%s.txt",
-            languages[i]);
-        strcpy(wanted, shell(&place, line));
-        assert_says("set orders rate=1000/s\n");
-        assert_says("190  rate=200/s appendonly=yes\n");
-        snprintf(line, sizeof line,
-                 AUTHORED_0_8_0 "lessons/101-sessions --plain --lang %s <" AUTHORED_0_8_0
-                                "plain-input.txt",
-                 languages[i]);
-        /* 0.8.0 printed only the chosen row's result. */
-        char *output = strdup(outage(&place, line, 0));
-        remove_fix_summary(output, i ? "\n변경 없음: 실패" : "\nNo change: fail");
-        remove_fix_summary(output, i ? "\n\n전체 결과:" : "\n\nAll options:");
-        /* The first word is the lesson's number, which depends on the built-in lessons. */
-        assert_string_equal(strchr(output, ' '), strchr(wanted, ' '));
-        free(output);
-        place_remove(&place);
-    }
-}
-
-#define AUTHORED_0_9_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.9.0/"
-
-static void a_users_experiment_and_race_pass_the_check_and_keep_their_tables(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    outage(&place, "check --lang en " AUTHORED_0_9_0 "*.lab", 0);
-    assert_says("2 passed, 0 failed");
-    strcpy(wanted, shell(&place, "cat " AUTHORED_0_9_0 "threads.txt"));
-    outage(&place, "explore " AUTHORED_0_9_0 "threads.lab d@2s --compare --lang en", 0);
-    assert_says("warning: `strip` draws no chart");
-    outage(&place, "explore " AUTHORED_0_9_0 "threads.lab d@2s --compare --lang en 2>/dev/null", 0);
-    assert_string_equal(said, wanted);
-    strcpy(wanted, shell(&place, "cat " AUTHORED_0_9_0 "withdraw.txt"));
-    outage(&place, "explore " AUTHORED_0_9_0 "withdraw.lab --compare --lang en", 0);
-    assert_memory_equal(said, wanted, strlen(wanted)); /* The verdicts follow. */
-    place_remove(&place);
-}
-
-#define AUTHORED_0_10_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.10.0/"
-
-static void a_users_trade_off_table_passes_the_check_and_keeps_its_figures(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    outage(&place, "check --lang en " AUTHORED_0_10_0 "timeout.lab", 0);
-    assert_says("1 passed, 0 failed");
-    /* That release marked the best figure of each column, even in a row that had failed. */
-    strcpy(wanted,
-           shell(&place, "sed 's/✓ 977/  977/; s/✓ best/✓ good/' " AUTHORED_0_10_0 "timeout.txt"));
-    outage(&place, "explore " AUTHORED_0_10_0 "timeout.lab --tradeoffs --lang en", 0);
-    assert_string_equal(said, wanted);
-    strcpy(wanted, shell(&place, "cat " AUTHORED_0_10_0 "timeout-compare.txt"));
-    outage(&place, "explore " AUTHORED_0_10_0 "timeout.lab z@2s --compare --lang en", 0);
-    assert_string_equal(said, wanted);
-    place_remove(&place);
-}
-
-static void a_users_field_and_inline_settings_print_the_same_markdown(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    strcpy(wanted, shell(&place, "cp \"$OUTAGE_SOURCE\"/tests/released/authored-0.11.0/* . && "
-                                 "cat timeout.md"));
-    outage(&place, "explore timeout.lab --tradeoffs --markdown --lang en", 0);
-    assert_memory_equal(said, wanted, strlen(wanted)); /* Notes may follow the settings. */
-    place_remove(&place);
-}
-
-/* The echo server is no longer its topic's main system, so a new link to it names its question. */
-static void assert_says_link(const char *link)
-{
-    static const char echo[] = "#explore=websocket,stack=";
-    char copied[300] = "";
-    if (strncmp(link, echo, strlen(echo)) == 0)
-        text_printf(&TEXT(copied), "#explore=websocket,question=stack,stack=%s",
-                    link + strlen(echo));
-    else
-        text_add(&TEXT(copied), link);
-    assert_says(copied);
-}
-
-/* Copying the link again shows that no setting, fault or tab has changed. The links to levels
- * are in test_released_path.c. */
-static void a_link_opens_the_same_run(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    strcpy(wanted, shell(&place, "echo y > copy.txt && grep -h ^#explore= links-*.txt"));
-    for (char *rest, *link = strtok_r(wanted, "\n", &rest); link;
-         link = strtok_r(NULL, "\n", &rest)) {
-        char line[300] = "";
-        text_printf(&TEXT(line), "'%s' --plain --lang en <copy.txt", link);
-        outage(&place, line, 0);
-        strrchr(link, '=')[1] = 0; /* The version comes last. */
-        assert_says_link(link);
-    }
-    place_remove(&place);
-}
-
-static void a_setting_without_a_tab_is_compared_as_in_0_9_0(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    outage(&place, "explore persistence p@1s --compare disk --json | tr -d ' \\n'", 0);
-    assert_says("\"settings\":{\"persistence\":\"none\",\"disk\":\"medium\"");
-    outage(&place, "explore persistence p@1s --compare fsync --lang en", 0);
-    assert_says("This table uses persistence=aof,");
-    outage(&place, "explore persistence persistence=none --compare fsync --lang en", 2);
-    assert_says("first choose `persistence=aof`");
-    place_remove(&place);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -541,14 +375,6 @@ int main(void)
         cmocka_unit_test(an_older_run_may_end_otherwise),
         cmocka_unit_test(a_sealed_incident_opens_as_it_was_and_rings),
         cmocka_unit_test(the_users_own_lesson_goes_on),
-        cmocka_unit_test(what_outage_new_wrote_still_passes_the_check),
-        cmocka_unit_test(an_edited_lesson_with_a_fix_step_still_passes_the_check),
-        cmocka_unit_test(a_lesson_with_try_and_own_values_plays_as_it_did),
-        cmocka_unit_test(a_users_experiment_and_race_pass_the_check_and_keep_their_tables),
-        cmocka_unit_test(a_users_trade_off_table_passes_the_check_and_keeps_its_figures),
-        cmocka_unit_test(a_users_field_and_inline_settings_print_the_same_markdown),
-        cmocka_unit_test(a_link_opens_the_same_run),
-        cmocka_unit_test(a_setting_without_a_tab_is_compared_as_in_0_9_0),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,13 +13,6 @@
 
 #define QUESTIONS_0_8_0 OUTAGE_SOURCE_DIR "/tests/released/questions-0.8.0.tsv"
 
-static struct lesson *open_released(const char *id)
-{
-    char folder[PATH_OF * 4], error_text[LINE_BYTES];
-    snprintf(folder, sizeof folder, RELEASED_DATA "/lessons/%s", id);
-    return lesson_open(folder, LANGUAGE_EN, &TEXT(error_text));
-}
-
 static const struct question *question_named(const struct lesson_text *text, const char *name)
 {
     for (uint32_t i = 0; i < text->question_count; i++)
@@ -40,13 +33,13 @@ static void assert_same_words(const char *marked, const char *plain)
 
 /* A record holds a number or the position of a choice, so a name must keep its meaning. */
 static void assert_kept_or_retired(const struct lesson *current, const struct question *old,
-                                   enum language language, bool has_last_wording)
+                                   enum language language)
 {
     const struct question *current_question = question_named(&current->text[language], old->name);
     const struct retired_question *retired = retired_find(current->id, old->name);
     if (!current_question == !retired)
         fail_msg("%s: `%s` must be either asked or in retired.def", current->id, old->name);
-    if (retired && has_last_wording) {
+    if (retired) {
         assert_same_words(old->words, retired->text[language][0]);
         for (unsigned i = 0; i < LESSON_CHOICES; i++)
             assert_same_words(old->choices[i], retired->text[language][1 + i]);
@@ -102,42 +95,6 @@ static bool read_released_question(FILE *file, struct released_question *release
     return true;
 }
 
-/* A question that was in 0.8.0 is retired with that version's wording, which by then also
- * applied to its older guesses. */
-static bool is_question_of_0_8_0(const char *lesson, const char *name)
-{
-    FILE *file = fopen(QUESTIONS_0_8_0, "r");
-    struct released_question released;
-    bool found = false;
-    assert_non_null(file);
-    while (!found && read_released_question(file, &released))
-        found = strcmp(released.lesson, lesson) == 0 && strcmp(released.question.name, name) == 0;
-    assert_int_equal(fclose(file), 0);
-    return found;
-}
-
-static void every_released_question_keeps_its_meaning_or_its_wording(void **state)
-{
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    const struct home *home = home_of(&lab->model);
-    unsigned compared = 0;
-    char error_text[LINE_BYTES];
-    (void)state;
-    for (uint32_t i = 0; i < home->lesson_count; i++) {
-        struct lesson *old = open_released(home->lessons[i]->id);
-        assert_true(lesson_read(home->lessons[i], LANGUAGE_EN, &TEXT(error_text)));
-        for (unsigned language = 0; old && language < LANGUAGES; language++)
-            for (uint32_t k = 0; k < old->text[language].question_count; k++, compared++)
-                assert_kept_or_retired(
-                    home->lessons[i], &old->text[language].questions[k], (enum language)language,
-                    !is_question_of_0_8_0(home->lessons[i]->id,
-                                          old->text[language].questions[k].name));
-        lesson_close(old);
-    }
-    assert_true(compared >= 2 * 62);
-    close_lab(lab);
-}
-
 /* A guest's link must open the same question, or show a notice that the question has been
  * replaced. */
 static void assert_link_opens(struct lab *lab, const struct lesson *current,
@@ -173,7 +130,7 @@ static void the_questions_and_links_of_0_8_0_keep_their_meaning(void **state)
     for (; read_released_question(file, &released); compared++) {
         const struct lesson *current =
             home_open(&lab->model, meeting_find_subject(&lab->model, released.lesson));
-        assert_kept_or_retired(current, &released.question, released.language, true);
+        assert_kept_or_retired(current, &released.question, released.language);
         if (released.language == LANGUAGE_EN)
             assert_link_opens(lab, current, &released);
     }
@@ -182,14 +139,13 @@ static void the_questions_and_links_of_0_8_0_keep_their_meaning(void **state)
     close_lab(lab);
 }
 
-/* Stores an attempt that has answered the first question of the released lesson. */
-static void store_attempt(struct progress *progress, const struct lesson *old, const char *id)
+static void store_attempt(struct progress *progress, const char *id, const char *question)
 {
     struct saved_attempt attempt = attempt_of(id, NOW);
     struct saved_guess guess = guess_of(0, 0);
     attempt.step = STEP_WATCH;
     snprintf(guess.lesson, sizeof guess.lesson, "%s", id);
-    snprintf(guess.question, sizeof guess.question, "%s", old->text[0].questions[0].name);
+    snprintf(guess.question, sizeof guess.question, "%s", question);
     assert_true(progress_save(progress, &attempt, NOW));
     assert_true(progress_guess(progress, &guess));
 }
@@ -202,59 +158,35 @@ static void an_unfinished_lesson_resumes_and_its_links_open(void **state)
     struct model *model = &lab->model;
     (void)state;
     save_open(model, progress, NULL);
-    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++) {
-        const char *id = home_of(model)->lessons[i]->id;
-        struct lesson *old = open_released(id);
-        if (!old)
+    FILE *file = fopen(QUESTIONS_0_8_0, "r");
+    assert_non_null(file);
+    char id[LINE_BYTES] = "";
+    for (struct released_question released; read_released_question(file, &released);) {
+        if (strcmp(released.lesson, id) <= 0) /* Only each lesson's first question is answered. */
             continue;
-        char link[LINE_BYTES];
-        store_attempt(progress, old, id);
-        snprintf(link, sizeof link, "#%s&step=guess&part=%u", id,
-                 old->text[0].part_count[STEP_PREDICT]);
+        text_add(&TEXT_CLEARED(id), released.lesson);
+
+        char link[LINE_BYTES] = "";
+        store_attempt(progress, id, released.question.name);
+        text_printf(&TEXT(link), "#%s&step=guess&part=%d", id, LESSON_PARTS);
         assert_true(open_url(lab, link));
         assert_true(flow_active(model));
         assert_int_equal(flow_of(model)->attempt.started_ms, NOW);
         assert_in_range(flow_of(model)->step, STEP_PREDICT, STEP_WATCH);
         assert_in_range(flow_of(model)->act, 0, flow_acts(model) - 1);
         model_home(model);
-        lesson_close(old);
     }
+    assert_int_equal(fclose(file), 0);
     close_lab(lab);
     progress_close(progress);
     place_remove(&location);
 }
 
-/* Every lesson starts its first run, and the first lesson is played to its end.  */
-static void the_released_lessons_still_load_and_play(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    const struct flow *flow = flow_of(&lab->model);
-    assert_int_equal(home_of(&lab->model)->lesson_count, 24);
-    for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
-        flow_open(&lab->model, i);
-        assert_true(flow_open_question(&lab->model));
-        while (flow_open_question(&lab->model))
-            guess_wrong(lab);
-        run_to(lab, 500);
-        assert_int_equal(now_ns(lab), 500 * MS_NS);
-        assert_string_equal(lab->model.message, "");
-        model_home(&lab->model);
-    }
-    reach(lab, 1, 0, AT_WHY);
-    assert_shows(lab, "All 42,274 acknowledged orders were lost");
-    type(lab, "]]");
-    assert_int_equal(flow->step, STEP_WORK);
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_released_question_keeps_its_meaning_or_its_wording),
         cmocka_unit_test(the_questions_and_links_of_0_8_0_keep_their_meaning),
         cmocka_unit_test(an_unfinished_lesson_resumes_and_its_links_open),
-        released_lessons_test(the_released_lessons_still_load_and_play),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

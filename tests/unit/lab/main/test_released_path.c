@@ -1,4 +1,4 @@
-/* Checks what a learner gets back from the progress and the level links of 0.14.0. */
+/* Checks what a learner gets back from the progress of 0.14.0 and 0.15.0. */
 #include "tests/unit/fixtures/main_path_fixture.h"
 
 #include "lab/session/language/text_file.h"
@@ -204,38 +204,12 @@ static void result_records_restore_the_level_and_the_position(void **state)
     place_remove(&place);
 }
 
-/* --- Links ------------------------------------------------------------------------------------ */
-
-static void a_link_opens_its_level_with_its_changes(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    const struct design *design = design_of(&lab->model);
-    char *links = read_released(RELEASED "links-0.14.0.txt"), *rest = NULL;
-    int count = 0;
-
-    for (char *link = strtok_r(links, "\n", &rest); link; link = strtok_r(NULL, "\n", &rest)) {
-        char level, names[256];
-        if (sscanf(link, "#grow-a-chat&level=%c&changes=%255[^&]", &level, names) != 2)
-            continue;
-        location_go(&lab->model, link);
-        assert_ptr_equal(lab->model.screen, PLACE_LEVEL);
-        assert_int_equal(design->levels.level, level - '0');
-        assert_int_equal(design->levels.changes, parse_changes(design, names));
-        count++;
-    }
-    assert_int_equal(count, 4);
-    free(links);
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_progress_file_restores_every_mode),
         cmocka_unit_test(its_export_restores_every_mode),
         cmocka_unit_test(a_finished_chat_stays_passed),
-        cmocka_unit_test(result_records_restore_the_level_and_the_position),
-        cmocka_unit_test(a_link_opens_its_level_with_its_changes)};
+        cmocka_unit_test(result_records_restore_the_level_and_the_position)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

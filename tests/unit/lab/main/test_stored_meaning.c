@@ -88,75 +88,12 @@ static void the_first_guess_stores_the_scenario_the_question_and_the_choices(voi
     place_remove(&place);
 }
 
-static void only_a_link_to_a_changed_experiment_has_a_notice(void **state)
-{
-    (void)state;
-    static const struct {
-        const char *link;
-        bool has_notice;
-    } cases[] = {
-        {"#explore=persistence,persistence=rdb,p@42.6s&v=0.11.0", true},
-        {"#explore=keep-alive,traffic=steady,keepalive=off,l@5s,@20s&v=0.11.0", true},
-        {"#explore=replication,setup=replica,p@10s,rp@15s,@25s&v=0.11.0", true},
-        {"#explore=websocket,a@5s,@9s&v=0.11.0", true},
-        {"#explore=keep-alive,question=protocol&step=tradeoffs&v=0.9.0", true},
-        {"#explore=rate-limit&v=0.10.0", true},
-        {"#explore=rate-limit&v=0.11.0", false},
-        {"#explore=dirty-read&v=0.9.0", false},
-        {"#explore=keep-alive&v=" OUTAGE_VERSION, false},
-        {"#explore=keep-alive", false},
-    };
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    lab->model.slices = true;
-    host.is_page = true;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        location_go(&lab->model, cases[i].link);
-        assert_string_equal(lab->model.screen->name, "experiment");
-        if (cases[i].has_notice)
-            assert_shows(lab, "so results may differ.");
-        else
-            assert_string_equal(lab->model.message, "");
-    }
-    host.is_page = false;
-    close_lab(lab);
-
-    struct where place = place_make();
-    assert_contains(
-        run_outage(&place, "'#explore=keep-alive&v=0.11.0' --plain --lang ko </dev/null"),
-        "이 링크(0.11.0)를 만든 뒤 실험이 바뀌어");
-    place_remove(&place);
-}
-
-static void every_change_to_an_experiment_is_listed(void **state)
-{
-    (void)state;
-    if (shell_run("\"$OUTAGE_SOURCE\"/tests/released/experiment-changes 2>&1", output,
-                  sizeof output) != 0)
-        fail_msg("%s", output);
-}
-
-static void the_chat_server_keeps_the_json_fields_of_the_echo_server(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    run_outage(&place, "explore websocket @1s --json | tr -d ' \\n'");
-    assert_contains(
-        output,
-        "\"settings\":{\"setup\":\"defaults\",\"tuning\":\"none\",\"behavior\":\"chatting\","
-        "\"users\":null,\"stack\":null,\"limit\":null,\"memory\":null,\"activity\":null}");
-    assert_contains(output, "\"world.cost\":408");
-    place_remove(&place);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_reworded_question_keeps_its_stored_numbers),
         cmocka_unit_test(a_missing_scenario_is_never_that_of_another_question),
         cmocka_unit_test(the_first_guess_stores_the_scenario_the_question_and_the_choices),
-        cmocka_unit_test(only_a_link_to_a_changed_experiment_has_a_notice),
-        cmocka_unit_test(every_change_to_an_experiment_is_listed),
-        cmocka_unit_test(the_chat_server_keeps_the_json_fields_of_the_echo_server),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -145,7 +145,10 @@ static void a_split_has_two_sides_with_their_own_orders(void **unused)
 static void an_arrow_stays_with_the_connection_that_the_app_uses(void **unused)
 {
     (void)unused;
-    open_state("spof,caches=asks,3@6s,@25s");
+    open_state("replication,setup=sentinel,client=lettuce,p@6s,@25s");
+    expect_target("shop", "master");
+
+    open_state("spof,caches=replica,3@6s,@25s");
     expect_target("chat-1", "cache");
     draw_intact(114, 7);
     assert_non_null(strstr(drawing, "╌▶│ MySQL")); /* No request gets past Redis. */

@@ -61,15 +61,14 @@ static bool is_conversation(const char *text)
     return false;
 }
 
-/* "wait" and "wait 2m" are on-call commands, but "wait what" and "over here" are not. */
+/* "wait" and "wait 2m" are on-call commands, but "wait what" and "resolve it" are not. */
 static bool is_oncall_command(const char *text)
 {
     const char *last = strrchr(text, ' ');
     if (!prompt_is_builtin(text))
         return false;
-    return !last || strcmp(text, "자러 가기") == 0 ||
-           (last == strchr(text, ' ') &&
-            ((last[1] >= '0' && last[1] <= '9') || first_word_is_in(text, "help")));
+    return !last || (last == strchr(text, ' ') &&
+                     ((last[1] >= '0' && last[1] <= '9') || first_word_is_in(text, "help")));
 }
 
 /* Some program names are also English words, so those need an option, a path or a similar

@@ -112,20 +112,12 @@ static void show_page(struct oncall *oncall, const char *rest)
 static const struct {
     const char *en, *ko;
     void (*run)(struct oncall *oncall, const char *rest);
-    const char *alias_of; /* Set for a name that earlier versions used. */
-} builtins[] = {{"page", "호출", show_page, NULL},
-                {"wait", "기다리기", start_wait, NULL},
-                {"hint", "힌트", hints_request, NULL},
-                {"resolve", "해결", resolve_incident, NULL},
-                {"escalate", "에스컬레이션", escalate_incident, NULL},
-                {"bed", "자러 가기", resolve_incident, "resolve"},
-                {"over", "넘기기", escalate_incident, "escalate"},
-                {"help", "도움말", show_oncall_help, NULL}};
-
-static const char *builtin_summary(const struct oncall *oncall, size_t i)
-{
-    return command_summary(oncall, builtins[i].alias_of ? builtins[i].alias_of : builtins[i].en);
-}
+} builtins[] = {{"page", "호출", show_page},
+                {"wait", "기다리기", start_wait},
+                {"hint", "힌트", hints_request},
+                {"resolve", "해결", resolve_incident},
+                {"escalate", "에스컬레이션", escalate_incident},
+                {"help", "도움말", show_oncall_help}};
 
 /* If the line starts with this word, returns the text after it. Otherwise returns NULL. */
 static const char *after_word(const char *line, const char *word)
@@ -141,7 +133,8 @@ static bool show_builtin_help(struct oncall *oncall, const char *word)
     for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++) {
         if (strcmp(builtins[i].en, word) != 0 && strcmp(builtins[i].ko, word) != 0)
             continue;
-        transcript_printf(oncall, ONCALL_STATUS, "`%s`: %s", word, builtin_summary(oncall, i));
+        transcript_printf(oncall, ONCALL_STATUS, "`%s`: %s", word,
+                          command_summary(oncall, builtins[i].en));
         return true;
     }
     return false;
@@ -551,6 +544,6 @@ void prompt_complete_builtin(const struct oncall *oncall, const char *line,
 {
     line += strspn(line, " ");
     for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++)
-        if (strncmp(builtins[i].en, line, strlen(line)) == 0 && (*line || !builtins[i].alias_of))
-            candidate(user, builtins[i].en, builtin_summary(oncall, i));
+        if (strncmp(builtins[i].en, line, strlen(line)) == 0)
+            candidate(user, builtins[i].en, command_summary(oncall, builtins[i].en));
 }

@@ -70,7 +70,6 @@ static void a_misleading_file_runs_with_a_warning(void **state)
         {CONTROL "  set c rate=5/s\nvalue b \"B\" set c rate=9/s", ":8:1: warning: this line"},
         {"at 4s kill s\nsettle 3s\n" CONTROL, ":6:1: warning: the table ends"},
         {CONTROL "action d \"D\" kill s && after 15s start s", "more than 15s"},
-        {CONTROL "strip c.lost \"Lost\"", ":8:1: warning: `strip` draws no chart"},
         {CONTROL "run 1s\nkill s\nrun 1s", ":9:1: warning: an experiment ignores"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -90,20 +89,19 @@ static void a_setting_that_one_row_needs_has_no_warning(void **state)
     assert_null(strstr(output, "warning"));
 }
 
-static void a_strip_that_is_plotted_or_marks_snapshots_has_no_warning(void **state)
+static void reserved_names_and_wrong_metrics_are_errors(void **state)
 {
     (void)state;
-    write_experiment(
-        CONTROL
-        "strip c.sent \"Sent\"\nplot capacity c.sent \"Sent\"\nstrip s.at_risk_power \"At risk\"");
-    assert_command_prints(COMPARE, 0, "Lost");
-    assert_null(strstr(output, "warning"));
+    write_experiment(CONTROL "at-risk c.sent");
+    assert_command_prints(COMPARE, 2, "`c.sent` does not count writes at risk");
+    write_experiment(CONTROL "control question \"Q\"\nvalue a \"A\"");
+    assert_command_prints(COMPARE, 2, "`question` is a reserved word");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_strip_that_is_plotted_or_marks_snapshots_has_no_warning),
+        cmocka_unit_test(reserved_names_and_wrong_metrics_are_errors),
         cmocka_unit_test(the_table_covers_scheduled_commands),
         cmocka_unit_test(a_rejected_file_names_the_cause),
         cmocka_unit_test(a_misleading_file_runs_with_a_warning),

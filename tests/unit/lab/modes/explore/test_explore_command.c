@@ -58,11 +58,11 @@ static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
     json_t *table = document(), *row = json_array_get(json_object_get(table, "rows"), 0);
     assert_string_equal(json_string_value(json_object_get(table, "schema")), "outage.explore/1");
     assert_string_equal(json_string_value(json_object_get(row, "value")), "1s");
-    assert_int_equal(get_metric(table, 0, "orders.acked_lost"), 479);
-    assert_int_equal(get_metric(table, 3, "orders.acked_lost"), 5479);
+    assert_int_equal(get_metric(table, 0, "orders.lost"), 479);
+    assert_int_equal(get_metric(table, 3, "orders.lost"), 5479);
     assert_int_equal(
         sh("printf %%s '%s' | $O run -", json_string_value(json_object_get(row, "script"))), 0);
-    assert_output_contains("orders.acked_lost 479");
+    assert_output_contains("orders.lost 479");
     json_decref(table);
 }
 

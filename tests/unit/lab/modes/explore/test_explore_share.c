@@ -105,28 +105,6 @@ static void a_link_with_a_wrong_question_or_field_says_which(void **state)
     assert_has(tiny.model->message, "many");
 }
 
-static void a_setting_may_be_called_question(void **state)
-{
-    (void)state;
-    const char *const named[] = {"question=a"};
-    tiny_open(SOLO_SHOP "control question \"Q\"\nvalue a \"A\"\n", .skips_first_frame = true);
-    assert_false(explore_names_question(tiny.explore->experiment, named, 1));
-}
-
-static void the_earlier_system_opens_only_for_arguments_that_need_it(void **state)
-{
-    (void)state;
-    const char *const named[] = {"log=on", "color=red"};
-    tiny_open(TINY_SHOP WITH_ANSWER "tradeoffs include rate questions/rate.lab earlier\n",
-              .path = BESIDE_SHOP, .skips_first_frame = true);
-    struct experiment *root = tiny.explore->experiment;
-    assert_ptr_equal(explore_choose_system(root, named, 0, NULL), root);
-    assert_ptr_equal(explore_choose_system(root, named, 1, NULL)->parent, root);
-    assert_ptr_equal(explore_choose_system(root, named, 2, NULL), root);
-    tradeoffs_open_question(tiny.model, 1);
-    assert_has(make_link(), "/own.lab' question=rate");
-}
-
 /* --- Links ------------------------------------------------------------------------------------ */
 
 static void a_link_has_the_shown_moment_and_the_address_has_the_whole_plan(void **state)
@@ -402,8 +380,6 @@ int main(void)
         cmocka_unit_test(a_race_takes_an_order_and_no_times),
         cmocka_unit_test(a_link_names_a_question_and_its_fields),
         cmocka_unit_test(a_link_with_a_wrong_question_or_field_says_which),
-        cmocka_unit_test(a_setting_may_be_called_question),
-        cmocka_unit_test(the_earlier_system_opens_only_for_arguments_that_need_it),
         cmocka_unit_test(a_link_has_the_shown_moment_and_the_address_has_the_whole_plan),
         cmocka_unit_test(a_link_reopens_the_stage_of_a_fix),
         cmocka_unit_test(the_link_of_an_answer_omits_the_default_question),

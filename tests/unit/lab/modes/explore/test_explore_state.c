@@ -195,7 +195,7 @@ static void a_run_records_for_every_picture_that_it_may_show(void **state)
 static void the_picture_gets_the_first_fault_the_scale_and_the_beat(void **state)
 {
     (void)state;
-    tiny_open(SOLO_SHOP WITH_SLOW_DISK "strip cache.at_risk_power \"Risk\"\n"
+    tiny_open(SOLO_SHOP WITH_SLOW_DISK "at-risk cache.at_risk_power\n"
                                        "length 40s\n",
               "d@1s d@2s");
     tiny_seek(500);

@@ -70,7 +70,7 @@ static void a_second_outage_is_down_before_it_counts_as_downtime(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
-    assert_true(open_link(lab, "#explore=spof,servers=two,balancers=two,caches=fixed,"
+    assert_true(open_link(lab, "#explore=spof,servers=two,balancers=two,caches=replica,"
                                "databases=failover,high@8.6s,5@10.6s,1@26.9s,4@30s,@31.2s"));
     finish_frame(lab);
     assert_has(find_row(lab, "● Two"), "still down");

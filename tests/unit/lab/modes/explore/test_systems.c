@@ -1,4 +1,4 @@
-/* Tests shared systems, stated departures, rounded figures, guesses and the earlier system. */
+/* Tests shared systems, stated departures, rounded figures and guesses. */
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "tests/unit/fixtures/explore_fixture.h"
@@ -32,7 +32,7 @@ static int use_sample_content(void **state)
     (void)state;
     return !mkdtemp(folder) ||
            sh("cp -r tests/unit/lab/modes/explore/systems $T/lessons && "
-              "cp -r tests/released/authored-0.6.0/lessons/19-mine $T/lessons && "
+              "cp -r tests/unit/fixtures/sample_lesson $T/lessons/19-mine && "
               "mv $T/lessons/lesson-world.lab $T/lessons/19-mine/world.lab") ||
            setenv("OUTAGE_DATA", folder, 1);
 }
@@ -129,23 +129,17 @@ static void a_tour_must_agree_with_its_answer_and_decide_its_guess(void **state)
     }
 }
 
-static void what_only_the_earlier_system_has_opens_it(void **state)
+static void an_included_question_can_be_the_default(void **state)
 {
     (void)state;
-    assert_int_equal(sh("$O explore shop --compare stack && $O explore shop --tradeoffs"), 0);
+    assert_int_equal(sh("$O explore shop --tradeoffs"), 0);
     assert_printed("Which stack?");
     struct lab *lab = open_experiment("shop", LANGUAGE_EN, 80, 24);
-    assert_true(open_link(lab, "#explore=shop,stack=netty"));
+    assert_true(open_link(lab, "#explore=shop,question=stack,stack=netty"));
     assert_non_null(explore_get_state(&lab->model)->experiment->parent);
-    assert_true(open_link(lab, "#explore=shop,persistence=aof"));
-    assert_null(explore_get_state(&lab->model)->experiment->parent);
     assert_true(open_link(lab, "#explore=shop&step=tradeoffs"));
     assert_shows(lab, "Which stack?");
     close_lab(lab);
-    sh("cp -r $T/lessons/19-mine $T/20-own && cd $T/20-own && "
-       "sed 's/^minutes:/explore: shop old\\nminutes:/' ../lessons/19-mine/en.md >en.md && "
-       "$O explore $T/20-own --compare 2>&1");
-    assert_printed("Netty");
 }
 
 int main(void)
@@ -156,6 +150,6 @@ int main(void)
         cmocka_unit_test(an_answer_states_only_what_neither_its_rows_nor_its_fields_show),
         cmocka_unit_test(a_guess_states_nothing_that_follows_its_fault),
         cmocka_unit_test(a_tour_must_agree_with_its_answer_and_decide_its_guess),
-        cmocka_unit_test(what_only_the_earlier_system_has_opens_it)};
+        cmocka_unit_test(an_included_question_can_be_the_default)};
     return cmocka_run_group_tests(tests, use_sample_content, folder_remove);
 }

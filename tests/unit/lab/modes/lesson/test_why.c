@@ -178,7 +178,7 @@ static void custom_values_appear_beside_the_lesson(void **state)
     pass_all(lab);
     assert_shows(lab, "`soon`");
     assert_int_equal(values->count, 1);
-    send_key(lab, (struct key[]){action_key(&(struct action){.label = "Ctrl-R"})});
+    send_key(lab, (struct key[]){action_key(&(struct action){.label = "Ctrl-X"})});
     assert_string_equal(values->settings[1].field.text, "1600ms");
 
     assert_false(values_run(&lab->model, "set orders raet=300/s"));

@@ -104,7 +104,7 @@ static void a_click_on_the_button_uses_the_guesses(void **state)
 {
     (void)state;
     struct lab *lab = begin_meeting(NULL, "01-plug");
-    paste(lab, "C: 30\nA: 10\n나: 20");
+    paste(lab, "C: 30\nA: 10\nB: 20");
     click_on(lab, "CHAT LINE");
     click_on(lab, "Use these guesses");
     assert_fields(lab, "10", "20", "30");
@@ -134,7 +134,7 @@ static void a_chat_pasted_outside_a_field_triggers_no_key(void **state)
     assert_paste_triggers_no_key(lab);
     go_on_to(lab, screen_named(&lab->model, "explain"));
     assert_paste_triggers_no_key(lab);
-    type(lab, "n");
+    type(lab, "N");
     paste(lab, "[민수] [오후 3:41] look\nq\n");
     assert_contains(lab->model.field.text, "look q");
     press(lab, KEY_CODE_ESCAPE);

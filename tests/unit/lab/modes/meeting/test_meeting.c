@@ -162,11 +162,11 @@ static void a_note_has_the_numbers_and_gives_nothing_away(void **state)
     struct saved_note notes[4];
     type(lab, "12");
     for (int twice = 0; twice < 2; twice++) {
-        type_hangul(lab, "ㅜ", 'n');
+        type(lab, "N");
         submit_words(lab, "before");
         assert_shows(lab, "Noted.");
     }
-    type(lab, "n");
+    type(lab, "N");
     press(lab, KEY_CODE_ESCAPE);
     assert_string_equal(rounds_field(&lab->model)->text, "12");
     assert_int_equal(progress_notes(progress, NOW, "01-plug", notes, 4), 1);
@@ -175,7 +175,7 @@ static void a_note_has_the_numbers_and_gives_nothing_away(void **state)
     press(lab, KEY_CODE_ENTER);
     finish_run(lab);
     wait_ms(lab, 1000);
-    submit_words(lab, "n");
+    submit_words(lab, "N");
     assert_int_equal(progress_notes(progress, NOW, "01-plug", notes, 4), 2);
     assert_contains(notes[1].words, "lost 42,274 orders");
     model_home(&lab->model);

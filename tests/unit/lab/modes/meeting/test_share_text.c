@@ -147,7 +147,7 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     (void)state;
     oncall_advance_until_ready(oncall);
     oncall_acknowledge(oncall);
-    oncall_submit_line(oncall, "over");
+    oncall_submit_line(oncall, "escalate");
     on_call_sync_screen(&lab->model);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         press(lab, KEY_CODE_ENTER);

@@ -6,7 +6,7 @@
     TINY_WORLD TINY_DISK TINY_CRASH                                                                \
         "measure orders.lost \"Lost\" red=\"orders.lost > 0\"\nsettle 1s\n"
 #define NO_CHARTS "plot lost none\nplot latency none\nplot capacity none\n"
-#define AT_RISK   "strip cache.at_risk_power \"At risk\"\n"
+#define AT_RISK   "at-risk cache.at_risk_power\n"
 #define TROUBLE                                                                                    \
     "trouble start down \"Down\" if=\"cache.up == 0\"\n"                                           \
     "trouble story x@500ms @1s\n"                                                                  \
@@ -61,16 +61,14 @@ static const char *describe_charts(const char *source)
 {
     static const char *const shapes[] = {
         [PANEL_SPIKES] = "spikes", [PANEL_LATENCY] = "latency", [PANEL_LEVEL] = "level"};
-    struct panel_chart strip;
+    struct panel_chart at_risk;
     tiny_open(source);
     explore_make_panel(&panel, tiny.model);
     struct text text = TEXT_CLEARED(tiny.text);
     for (int i = 0; i < panel.chart_count; i++)
         text_printf(&text, "%s %s, ", panel.charts[i].short_label.in[LANGUAGE_EN],
                     shapes[panel.charts[i].shape]);
-    text_add(&text, live_chart_choose(&strip, tiny.explore, PLOT_STRIP)
-                        ? strip.label.in[LANGUAGE_EN]
-                        : "none");
+    text_add(&text, live_chart_choose(&at_risk, tiny.explore, PLOT_AT_RISK) ? "At risk" : "none");
     return tiny.text;
 }
 
@@ -78,7 +76,7 @@ static void the_last_plot_line_that_applies_replaces_a_chart(void **state)
 {
     (void)state;
     assert_string_equal(describe_charts(SHOP "plot capacity none\nplot lost none when=disk:aof\n"),
-                        "Lost spikes, p99 latency, Latency p99");
+                        "Lost spikes, p99 latency, none");
     assert_string_equal(describe_charts(SHOP NO_CHARTS
                                         "plot lost orders.sent \"A\"\nplot latency orders.sent "
                                         "\"B\"\nplot capacity orders.sent \"C\"\n" AT_RISK),
@@ -179,7 +177,7 @@ static void an_earlier_choice_to_wait_stays_marked_during_the_next_choice(void *
 static void snapshots_are_marked_only_beside_writes_at_risk(void **state)
 {
     (void)state;
-    tiny_open(SHOP "set cache save=\"1 1\"\nstrip cache.at_risk_power \"At risk\" when=disk:aof\n",
+    tiny_open(SHOP "set cache save=\"1 1\"\nat-risk cache.at_risk_power when=disk:aof\n",
               "@2500ms");
     assert_string_equal(describe_events(), "");
     tiny_press("Down");

@@ -142,14 +142,13 @@ static void json_has_every_part_of_the_table(void **state)
                                "[],caveats: [One host.,No replica.]}");
 }
 
-static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
+static void json_adds_unlisted_entries_and_scripts(void **state)
 {
     (void)state;
     answer_open(ANSWER_OPTIONS
                 "tradeoffs option old \"Old\" unlisted disk=aof\n"
                 "tradeoffs suits \"Nobody\"\n"
-                "tradeoffs column new orders.lost \"New\" appended x@2s\n"
-                "tradeoffs column newer orders.lost \"Newer\" appended x@2s\n"
+                "tradeoffs column new orders.lost \"New\" x@2s\n"
                 "tradeoffs column lost orders.lost \"Lost\" blank=\"orders.lost == 2\" x@2s\n"
                 "tradeoffs column gone orders.lost \"Gone\" unlisted x@2s\n" ANSWER_SENTENCE);
     tiny.explore->tradeoffs.computes_unlisted = true;
@@ -162,20 +161,20 @@ static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
     assert_text_has(tiny.text, "text: -,metric: orders.lost,value: 2,");
     assert_text_has(tiny.text, "reached: true,note: ,changes: disk=aof");
     assert_text_has(answer_format_json(true),
-                    "columns: [{name: lost,listed: true,label: Lost,metric: orders.lost},"
-                    "{name: gone,listed: false,label: Gone,metric: orders.lost},"
-                    "{name: new,listed: true,label: New,metric: orders.lost},{name: newer,");
+                    "columns: [{name: new,listed: true,label: New,metric: orders.lost},"
+                    "{name: lost,listed: true,label: Lost,metric: orders.lost},"
+                    "{name: gone,listed: false,label: Gone,metric: orders.lost}]");
     assert_text_has(tiny.text, "{name: old,listed: false,label: Old,suits: Nobody,highlights: "
                                "[],settings: appendonly yes");
-    assert_text_has(tiny.text, "cells: [{column: lost,");
+    assert_text_has(tiny.text, "cells: [{column: new,");
     assert_text_has(tiny.text, "print orders.lost");
 }
 
-static void json_keeps_an_unlisted_row_at_its_position(void **state)
+static void json_lists_an_unlisted_row_last(void **state)
 {
     (void)state;
     answer_open(ANSWER_OPTIONS "tradeoffs cumulative\n"
-                               "tradeoffs option new \"New\" appended disk=aof\n"
+                               "tradeoffs option new \"New\" disk=aof\n"
                                "tradeoffs suits \"Some\"\n"
                                "tradeoffs option old \"Old\" unlisted disk=aof\n"
                                "tradeoffs suits \"Nobody\"\n"
@@ -191,15 +190,12 @@ static void json_keeps_an_unlisted_row_at_its_position(void **state)
 
     tiny.explore->tradeoffs.computes_unlisted = true;
     const char *rest = answer_format_json(true);
-    const char *const parts[] = {"recommended: last",
-                                 "{name: gone,",
-                                 "{name: lost,",
-                                 "{name: aof,",
-                                 "{name: old,listed: false,label: Old,suits: Nobody",
-                                 "best: true,good: true",
-                                 "{name: last,",
-                                 "inherited yes",
-                                 "{name: new,"};
+    const char *const parts[] = {
+        "recommended: last",    "{name: lost,",
+        "{name: gone,",         "{name: aof,",
+        "{name: new,",          "{name: last,",
+        "inherited yes",        "{name: old,listed: false,label: Old,suits: Nobody",
+        "best: true,good: true"};
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         assert_text_has(rest, parts[i]);
         rest = strstr(rest, parts[i]);
@@ -329,8 +325,8 @@ int main(void)
         cmocka_unit_test(a_cumulative_option_includes_the_settings_above_it),
         cmocka_unit_test(a_tuned_option_has_only_the_blocks_of_its_changes),
         cmocka_unit_test(json_has_every_part_of_the_table),
-        cmocka_unit_test(json_keeps_released_columns_in_place_and_adds_scripts),
-        cmocka_unit_test(json_keeps_an_unlisted_row_at_its_position),
+        cmocka_unit_test(json_adds_unlisted_entries_and_scripts),
+        cmocka_unit_test(json_lists_an_unlisted_row_last),
         cmocka_unit_test(json_has_the_trial_that_decided_a_capacity),
         cmocka_unit_test(a_built_in_cell_has_an_address),
         cmocka_unit_test(claims_apply_only_to_the_default_numbers),

@@ -297,7 +297,7 @@ static void korean_input_mode_gets_a_notice(void **state)
 
 static void the_stored_retrospective_has_the_outcome(void **state)
 {
-    static const char *const end_commands[] = {"escalate", "over", "resolve", "bed"};
+    static const char *const end_commands[] = {"escalate", "에스컬레이션", "resolve", "해결"};
     (void)state;
     for (unsigned i = 0; i < 4; i++) {
         char page[8192];

@@ -283,7 +283,7 @@ static void the_retrospective_can_share_the_incident(void **state)
     oncall_acknowledge(oncall);
     run_oncall_command(oncall, "set lb-1 to=api-2");
     run_oncall_command(oncall, "");
-    run_oncall_command(oncall, "over");
+    run_oncall_command(oncall, "escalate");
     assert_non_null(getcwd(folder, sizeof folder));
     assert_int_equal(chdir(incident_folder), 0);
     assert_true(oncall_share(oncall, name, &error));

@@ -72,7 +72,7 @@ static void assert_incident_is_saved(struct oncall *oncall)
     assert_int_equal(call.started_ms, 1000);
     text_clear(&text);
     assert_true(progress_export(progress, append_line, &text));
-    assert_says(exported, "outage-progress 3\n");
+    assert_says(exported, "outage-progress 4\n");
     assert_says(exported, "\ncall incident=");
     assert_says(exported, "set lb-1 to=api-2");
     progress_close(progress);
@@ -90,7 +90,7 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     assert_false(oncall_submit_line(oncall, "tell lb-1 show stat"));
     oncall_acknowledge(oncall);
     assert_says(run_oncall_command(oncall, "tell lb-1 show stat"), "DOWN");
-    assert_says(run_oncall_command(oncall, "bed"), "still active");
+    assert_says(run_oncall_command(oncall, "resolve"), "still active");
     run_oncall_command(oncall, "set lb-1 to=api-2");
     assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_PREDICTION);
     run_oncall_command(oncall, "2");
@@ -99,7 +99,7 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     assert_says(run_oncall_command(oncall, "wait"),
                 "Graph 2 (Throughput) one minute after the change: 0/s -> ");
     assert_true(oncall_alerts_cleared(oncall));
-    run_oncall_command(oncall, "bed");
+    run_oncall_command(oncall, "resolve");
     assert_int_equal(oncall_stage(oncall), ONCALL_RETROSPECTIVE);
     answer_retro_questions(oncall);
     while (oncall_retro_step(oncall, 0))
@@ -131,7 +131,7 @@ static void a_wrong_response_leaves_the_alert_firing(void **state)
     run_oncall_command(oncall, "1");
     assert_says(run_oncall_command(oncall, "wait 61s"), "Graph 1 (Refused)");
     assert_false(oncall_alerts_cleared(oncall));
-    run_oncall_command(oncall, "over");
+    run_oncall_command(oncall, "escalate");
     answer_retro_questions(oncall);
     while (oncall_retro_step(oncall, 0))
         ;
@@ -203,7 +203,7 @@ static void slow_commands_complete_later(void **state)
 
 static void end_and_evaluate(struct oncall *oncall)
 {
-    run_oncall_command(oncall, "over");
+    run_oncall_command(oncall, "escalate");
     while (oncall_retro_current_question(oncall) < ONCALL_QUESTIONS)
         oncall_retro_write(oncall, "x");
     while (oncall_retro_step(oncall, 0))
