@@ -78,6 +78,7 @@ static void client_init(struct world *world, uint32_t id)
     c->arrivals = stream_of(world->seed, name, "arrivals");
     c->keys = stream_of(world->seed, name, "keys");
     c->workload.routes = stream_of(world->seed, name, "routes");
+    c->people.order = stream_of(world->seed, name, "users");
     c->jitter = stream_of(world->seed, name, "jitter");
     struct stream phases = stream_of(world->seed, name, "phases");
     c->crowd.moves = stream_next(&phases);

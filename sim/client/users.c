@@ -36,11 +36,6 @@ uint32_t people_address(struct world *world, uint32_t id, uint32_t number)
 
 /* --- Assigning requests to users -------------------------------------------------------------- */
 
-static struct row_links idle_user_links(const struct world *world, const struct client *c)
-{
-    return ROW_LINKS(struct client_user, next_idle, person_at(world, c, 1));
-}
-
 static struct row_links changed_user_links(const struct world *world, const struct client *c)
 {
     return ROW_LINKS(struct client_user, next_changed, person_at(world, c, 1));
@@ -54,17 +49,32 @@ static uint32_t add_user(struct world *world, struct client *c)
     return c->people.persons.count;
 }
 
-/* Prefers a user who has not sent a request yet, then an idle one. If all users are waiting for
- * responses, picks one by round robin. */
+static void mark_idle(struct world *world, struct client *c, uint32_t user)
+{
+    uint32_t *entry = vector_push(&world->region, &c->people.idle, sizeof *entry);
+    if (entry != NULL)
+        *entry = user;
+}
+
+/* Every user sends one request before anyone sends a second, so that `count=N people=N` means one
+ * request each. Later senders are drawn at random, because a fixed order could stay in step with a
+ * balancer's round robin. A user who is waiting for a response is drawn only if all users are. */
 static uint32_t pick_next_user(struct world *world, struct client *c, uint32_t count)
 {
-    if (c->people.persons.count < count)
+    struct people *users = &c->people;
+    if (users->persons.count < count)
         return add_user(world, c);
-    uint32_t user = row_queue_pop(idle_user_links(world, c), &c->people.idle);
-    if (user != 0)
-        return user;
-    c->people.round_robin = c->people.round_robin % count + 1;
-    return c->people.round_robin;
+    if (users->idle.count == 0)
+        return 1 + (uint32_t)stream_below(&users->order, count);
+
+    uint32_t *drawn = vector_at(&world->region, &users->idle,
+                                (uint32_t)stream_below(&users->order, users->idle.count));
+    uint32_t *last = vector_at(&world->region, &users->idle, users->idle.count - 1);
+    const uint32_t user = *drawn;
+    *drawn = *last;
+    *last = 0;
+    users->idle.count--;
+    return user;
 }
 
 uint32_t people_take(struct world *world, uint32_t id)
@@ -80,27 +90,19 @@ void people_release(struct world *world, uint32_t id, uint32_t user)
 {
     struct client *c = client_of(world, id);
     if (--person_at(world, c, user)->requests == 0 && user <= c->people.count)
-        row_queue_push(idle_user_links(world, c), &c->people.idle, user);
+        mark_idle(world, c, user);
 }
 
 void people_changed(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    struct row_list old_idle = c->people.idle;
-    const uint32_t old_count = c->people.count, count = people_count(world, id);
-    if (old_count == 0)
+    if (c->people.count == 0)
         return;
-    c->people.count = count;
-    c->people.idle = (struct row_list){0, 0};
-    for (uint32_t restored = old_count + 1;
-         restored <= count && restored <= c->people.persons.count; restored++)
-        if (person_at(world, c, restored)->requests == 0)
-            row_queue_push(idle_user_links(world, c), &c->people.idle, restored);
-    while (old_idle.first != 0) {
-        uint32_t user = row_queue_pop(idle_user_links(world, c), &old_idle);
-        if (user <= count)
-            row_queue_push(idle_user_links(world, c), &c->people.idle, user);
-    }
+    c->people.count = people_count(world, id);
+    vector_clear(&world->region, &c->people.idle);
+    for (uint32_t user = 1; user <= c->people.count && user <= c->people.persons.count; user++)
+        if (person_at(world, c, user)->requests == 0)
+            mark_idle(world, c, user);
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
@@ -134,5 +136,9 @@ void people_reset(struct world *world, uint32_t id)
 {
     struct people *users = &client_of(world, id)->people;
     vector_clear(&world->region, &users->persons);
-    *users = (struct people){.persons = users->persons, .address_block = users->address_block};
+    vector_clear(&world->region, &users->idle);
+    *users = (struct people){.persons = users->persons,
+                             .idle = users->idle,
+                             .order = users->order,
+                             .address_block = users->address_block};
 }

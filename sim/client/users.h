@@ -2,7 +2,7 @@
  * Models the individual users of a client with people=N, numbered from 1.
  *
  * With long-lived connections, connection n belongs to user n. With op=http, each request is
- * assigned to the user who has been idle longest and waits for one of that user's connections.
+ * assigned to a random idle user and waits for one of that user's connections.
  * Target n holds the connections of user n.
  */
 #ifndef SIM_CLIENT_USERS_H
@@ -14,7 +14,7 @@ struct client_user {
     struct browser browser;
     uint64_t session;  /* TLS session to resume on the next connection, or 0 */
     uint32_t requests; /* requests in progress */
-    uint32_t next_idle, next_changed;
+    uint32_t next_changed;
     uint32_t is_changed; /* 1 while the user is in the queue of changed users */
 };
 

@@ -2,6 +2,7 @@
 #ifndef SIM_CLIENT_USERS_STATE_H
 #define SIM_CLIENT_USERS_STATE_H
 
+#include "sim/engine/random.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/world.h"
 
@@ -13,9 +14,10 @@ struct browser {
 
 struct people {
     struct vector persons; /* struct client_user, for the users who have sent a request so far */
-    struct row_list idle, stirred;
+    struct vector idle;    /* uint32_t, the users without a request in progress, in no order */
+    struct stream order;   /* draws the sender of each request */
+    struct row_list stirred;
     uint32_t count;         /* number of users, or 0 if requests are not assigned to users */
-    uint32_t round_robin;   /* round-robin position, used when no user is idle */
     uint32_t opening;       /* the user whose connection is being opened */
     uint32_t address_block; /* its address block, from 1, or 0 if none is assigned yet */
 };
