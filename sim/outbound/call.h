@@ -102,10 +102,8 @@ enum call_flag {
     /* The call has a connection of its own and reports each message with CALL_MESSAGE, until the
      * connection breaks or it is cancelled.  Its timeout covers only the first message. */
     CALL_SUBSCRIBES = 512,
-    /* The call is traced after its write, also for SQL, to match a worker's released digests. */
-    CALL_TRACED_LAST = 1024,
-    CALL_SHARED = 2048,   /* A route's Redis command, which may use Lettuce's shared connection. */
-    CALL_PIPELINED = 4096 /* It sends `pipeline` instead of `message` (sim/outbound/pipeline.h). */
+    CALL_SHARED = 1024,   /* A route's Redis command, which may use Lettuce's shared connection. */
+    CALL_PIPELINED = 2048 /* It sends `pipeline` instead of `message` (sim/outbound/pipeline.h). */
 };
 
 struct call_request {

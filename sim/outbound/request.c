@@ -100,8 +100,7 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
     const struct call_settings *settings = &target->settings;
     struct message message;
     connection->state = CONNECTION_IS_BUSY;
-    if (!call_has_flag(c, CALL_TRACED_LAST))
-        trace(world, id, TRACE_CALLED, c->request.number, connection->connector.to);
+    trace(world, id, TRACE_CALLED, c->request.number, connection->connector.to);
     if (call_has_flag(c, CALL_HEALTH))
         return health_send(world, id, index, result);
     target->sent++;
@@ -123,8 +122,6 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
         message.command.write = c->write;
         trace(world, id, TRACE_WRITE_SENT, c->write, message.command.key);
     }
-    if (call_has_flag(c, CALL_TRACED_LAST))
-        trace(world, id, TRACE_CALLED, c->request.number, connection->connector.to);
     tcp_send(world, connection->connector.socket, id, &message);
     return false;
 }
@@ -176,8 +173,6 @@ void request_send_sql(struct world *world, uint32_t id, uint32_t call)
         .reads_later = settings->reads_later != 0,
         .origin = c->request.source,
         .view = c->request.view};
-    if (call_has_flag(c, CALL_TRACED_LAST))
-        trace(world, id, TRACE_CALLED, c->request.number, component_find(world, settings->name));
     c->state = ATTEMPT_IN_POOL;
     c->transport = pools_submit(world, id, &request);
 }

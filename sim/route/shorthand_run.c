@@ -275,8 +275,8 @@ static void shorthand_start(struct world *world, struct run *run, const struct r
     request.source.iteration = shorthand_of(world, id)->site;
     if (request_is_traced(world, run->origin.request))
         run_trace(world, run, (struct request_event){.kind = REQUEST_STEP_STARTED});
-    if (shorthand_of(world, id)->options.handles_messages) {
-        request.flags |= CALL_TRACED_LAST | (target->settings.is_sql ? 0 : CALL_HAS_KEY);
+    if (shorthand_of(world, id)->options.handles_messages && !target->settings.is_sql) {
+        request.flags |= CALL_HAS_KEY;
         request.key = run->number;
     }
     if ((step->flags & STEP_COLD) == 0 || start_keyed_step(world, run, step, &request))
