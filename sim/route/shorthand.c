@@ -109,7 +109,7 @@ static struct route_line *append_call(struct compiler *c, uint32_t slot, bool ke
     return statement;
 }
 
-/* Appends a cache step. The request continues even if the step fails. */
+/* Spring's SimpleCacheErrorHandler rethrows, so only an app's own handler catches an error. */
 static struct route_line *append_cache_step(struct compiler *c, enum step_type type)
 {
     uint32_t slot = c->options->cache_target;
@@ -118,7 +118,7 @@ static struct route_line *append_cache_step(struct compiler *c, enum step_type t
     step_set_target(c, &line->step, call_target_names(c->world, cache), "k");
     line->step.key = term(TERM_VARIABLE, VARIABLE_KEY);
     line->step.flags |= STEP_COLD | STEP_SKIP_AFTER_FAILURE;
-    line->caught_error = NAME_ERROR;
+    line->caught_error = c->options->cache_error_handler ? NAME_ERROR : NAME_NONE;
     return line;
 }
 

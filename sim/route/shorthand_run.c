@@ -133,7 +133,8 @@ HOT void step_end(struct world *world, struct run *run, const struct route_step 
     flight_leave(world, run);
     shorthand->leader = run->index;
     shorthand->leader_refusal = refusal;
-    shorthand->flight_refusal = is_cache_step(step) ? 0 : refusal;
+    const bool is_handled = is_cache_step(step) && shorthand->options.cache_error_handler;
+    shorthand->flight_refusal = is_handled ? 0 : refusal;
 }
 
 void shorthand_wake(struct world *world, uint32_t id)
@@ -293,7 +294,8 @@ static void shorthand_result(struct world *world, struct run *run, const struct 
     run->scratch[SCRATCH_CALL] = 0;
     if (result->write != 0)
         run_record_write(world, run, result->write);
-    if (is_cache_step(step) && step->type == STEP_GET) {
+    if (is_cache_step(step) && step->type == STEP_GET &&
+        (result->why == 0 || shorthand_of(world, run->process)->options.cache_error_handler)) {
         bool hit = result->why == 0 && result->response.type != RESP_NIL;
         count_lookup(world, shorthand_of(world, run->process), hit);
         if (hit)
@@ -369,6 +371,8 @@ enum shorthand_end shorthand_direct_end(struct world *world, uint32_t id, uint32
     }
     if (direct->lookup_key == 0)
         return result->why == 0 ? DIRECT_SUCCEEDED : optional ? DIRECT_DEGRADED : DIRECT_FAILED;
+    if (result->why != 0 && !shorthand->options.cache_error_handler)
+        return DIRECT_FAILED;
     bool hit = result->why == 0 && result->response.type != RESP_NIL;
     count_lookup(world, shorthand, hit);
     if (hit && world->writes != 0) {

@@ -99,9 +99,11 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
                                     dependencies);
     }
     routes_add_dependencies(world, id, dependencies);
+    const bool is_cache_optional = parameter_get(world, id, SERVER_CACHE_HANDLER) != 0;
     for (uint32_t auxiliary = 0; auxiliary < AUXILIARY_COUNT; auxiliary++)
         call_names_add_dependencies(world, id, auxiliary_dependency(world, id, auxiliary, &target),
-                                    &target, auxiliary == AUXILIARY_CACHE, dependencies);
+                                    &target, auxiliary == AUXILIARY_CACHE && is_cache_optional,
+                                    dependencies);
     /* Selects go to the standbys in round robin, even to one that is unavailable. */
     for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
         dependency_add(

@@ -261,12 +261,10 @@ const struct parameter server_parameters[] = {
         {"cache", UNIT_TEXT, 0, 0, "", NULL, true,
          "Redis store used as a cache-aside cache for the first database in `calls`. You can also "
          "list its Sentinels or cluster nodes. Reads fill the cache on a miss and writes "
-         "invalidate the key. A read counts as a miss if the cache is unavailable or does not "
-         "respond within cache_timeout",
+         "invalidate the key. cache_error_handler decides whether a cache error fails the request",
          "`calls`의 첫 DB 앞에 둘 cache-aside용 Redis, Sentinel 또는 클러스터 노드 목록. 읽을 때 "
-         "캐시 "
-         "미스가 나면 캐시를 채우고, 쓸 때는 키를 삭제합니다. 캐시 장애는 미스로 처리하며, 응답이 "
-         "없으면 cache_timeout만큼 기다립니다"},
+         "캐시 미스가 나면 캐시를 채우고, 쓸 때는 키를 삭제합니다. 캐시 에러로 요청이 실패할지는 "
+         "cache_error_handler가 정합니다"},
     [SERVER_CACHE_TTL] = {"cache_ttl", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
                           "TTL of cached values. 0s disables expiry",
                           "캐시 값의 TTL. 0s이면 만료되지 않습니다"},

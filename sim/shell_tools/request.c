@@ -213,6 +213,17 @@ static struct probe_response route_response(struct probe_request *request, uint3
     return response;
 }
 
+/* A read first looks in the cache, and a write deletes its key there. */
+static uint32_t cache_status(struct probe_request *request, uint32_t id)
+{
+    const struct world *world = request->probe->world;
+    const uint32_t status =
+        call_status(request, id, server_target(world, id, POOL_CACHE), CALL_OP_GET);
+    if (status != STATUS_SILENT && parameter_get(world, id, SERVER_CACHE_HANDLER) != 0)
+        return 200;
+    return status;
+}
+
 static uint32_t server_status(struct probe_request *request, uint32_t id)
 {
     struct probe *probe = request->probe;
@@ -227,9 +238,12 @@ static uint32_t server_status(struct probe_request *request, uint32_t id)
         return (request->flags & HTTP_FLAG_ACTUATOR) != 0 ? actuator_status(probe, id) : 200;
     for (uint32_t pool = POOL_CALLS; pool < server->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
+        uint32_t status = call->settings.cached ? cache_status(request, id) : 200;
+        if (status != 200)
+            return status;
         if (call->settings.at_start || (call->settings.cached && is_recent))
             continue; /* The last request reflects whether the cache hits. */
-        uint32_t status = call_status(request, id, call, (enum call_op)call->settings.op);
+        status = call_status(request, id, call, (enum call_op)call->settings.op);
         if (status != 200 && (!call->settings.optional || status == STATUS_SILENT))
             return status;
     }
