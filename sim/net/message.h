@@ -75,6 +75,11 @@ struct message {
             uint32_t slot;
             uint64_t write, unused, tag;
         } moved; /* RESP_MOVED */
+        struct {
+            uint64_t id, unused;
+            uint64_t timeout_s; /* Only the HMSET that creates the session has it. */
+            uint64_t time_ms;   /* The simulated time of the access, or of the expiry. */
+        } session;              /* sim/net/resp_session.h */
 
         /* sim/rabbitmq/amqp.h. The layout matches `command`, because clients send both. */
         struct {

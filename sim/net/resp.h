@@ -47,6 +47,11 @@ enum resp_type {
                   * flags = 1: nobody asked for it: a message of a channel, a line of MONITOR */
     RESP_BUSY,   /* -BUSY: a script does not end */
     RESP_STEP,   /* A step of a route (sim/net/resp_step.h). */
+    /* The commands of Spring Session (sim/net/resp_session.h). */
+    RESP_SESSION_HGETALL,
+    RESP_SESSION_EXISTS,
+    RESP_SESSION_HMSET,
+    RESP_SESSION_PEXPIREAT,
     RESP_TYPES_END,
 
     /* PROTOCOL_REPLICATION: a replica asks, */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/net/protocol.h"
-#include "sim/net/resp.h"
+#include "sim/net/resp_session.h"
 
 /* --- RESP building blocks --------------------------------------------------------------------- */
 
@@ -90,6 +90,23 @@ static void serialize_key_command(struct spelling *to, const struct message *mes
     text_add(&to->head, "\r\n");
     wire_format_fill(to, 'v');
     to->tail = "\r\n";
+}
+
+static void append_session_key(struct text *text, const struct message *message)
+{
+    char key[RESP_SESSION_KEY_BYTES];
+    resp_session_key(message->session.id, key);
+    text_printf(text, " %s", key);
+}
+
+static void serialize_session_command(struct spelling *to, const struct message *message,
+                                      const char *wire)
+{
+    char words[16 + RESP_SESSION_KEY_BYTES];
+    struct text text = TEXT_CLEARED(words);
+    text_add(&text, wire);
+    append_session_key(&text, message);
+    serialize_resp_array(to, message, words);
 }
 
 static void serialize_wait_command(struct spelling *to, const struct message *message,
@@ -204,6 +221,14 @@ static const struct message_row resp_rows[] = {
         "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
         "NOSAVE."),
     RESP_REQUEST_ROW(RESP_STEP, "command", NULL, serialize_bulk_message, ""),
+    RESP_REQUEST_ROW(RESP_SESSION_HGETALL, "HGETALL", append_session_key, serialize_session_command,
+                     "HGETALL"),
+    RESP_REQUEST_ROW(RESP_SESSION_EXISTS, "EXISTS", append_session_key, serialize_session_command,
+                     "EXISTS"),
+    RESP_REQUEST_ROW(RESP_SESSION_HMSET, "HMSET", append_session_key, serialize_session_command,
+                     "HMSET"),
+    RESP_REQUEST_ROW(RESP_SESSION_PEXPIREAT, "PEXPIREAT", append_session_key,
+                     serialize_session_command, "PEXPIREAT"),
 };
 
 const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / sizeof resp_rows[0],

@@ -5,6 +5,7 @@
  * calls to other nodes. The same applies to a Sentinel-managed master and its replicas, once reads
  * go to the replicas.
  */
+#include "sim/net/resp_session.h"
 #include "sim/outbound/lettuce_state.h"
 #include "sim/outbound/replica_reads.h"
 
@@ -50,6 +51,8 @@ uint32_t call_slot(const struct outgoing_call *call)
     const struct call_request *request = &call->request;
     if (call_has_flag(call, CALL_HAS_SLOT))
         return request->slot;
+    if (resp_is_session_command(request->message.type))
+        return resp_session_slot(request->message.session.id);
     return slot_of_number(call_has_flag(call, CALL_GENERATED) ? request->key
                                                               : request->message.command.key);
 }

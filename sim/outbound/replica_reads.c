@@ -5,7 +5,7 @@
 
 #include "sim/net/payload.h"
 #include "sim/net/redis_string.h"
-#include "sim/net/resp.h"
+#include "sim/net/resp_session.h"
 #include "sim/net/resp_step.h"
 
 /* These are the defaults of scanInterval and timeout in Redisson 3.52. */
@@ -177,6 +177,8 @@ static bool call_is_read_only(const struct world *world, const struct call_targe
         return false;
     if (call_has_flag(call, CALL_GENERATED))
         return !call_op_is_write(&target->settings);
+    if (resp_is_session_command(message->type))
+        return resp_session_admitted_as(message->type) == RESP_GET;
     if (message->type != RESP_STEP)
         return message->type == RESP_GET;
     const struct resp_step *step = payload_of(world, message);

@@ -1,6 +1,7 @@
 /*
  * What clients ask over their connections: SET GET INCR DEL, and when a write is refused.
  */
+#include "sim/net/resp_session.h"
 #include "sim/redis/key_use.h"
 #include "sim/redis/commands/query.h"
 #include "sim/redis/versions.h"
@@ -178,14 +179,21 @@ static bool run_replica(struct world *world, uint32_t id, uint32_t connection,
     }
 }
 
+static uint32_t request_slot(const struct world *world, const struct message *request)
+{
+    if (resp_is_session_command(request->type))
+        return resp_session_slot(request->session.id);
+    if (request->type != RESP_STEP)
+        return slot_of_number(request->command.key);
+    const struct resp_step *step = payload_of(world, request);
+    return slot_of(step->key, string_of(step->key).bytes);
+}
+
 /* In a cluster: another node has the key's slot, or the cluster is down. */
 static bool elsewhere(struct world *world, uint32_t id, uint32_t connection,
                       const struct message *request, bool reads, struct message *answer)
 {
-    const struct resp_step *step = request->type == RESP_STEP ? payload_of(world, request) : NULL;
-    uint32_t slot = step != NULL ? slot_of(step->key, string_of(step->key).bytes)
-                                 : slot_of_number(request->command.key),
-             to = 0;
+    uint32_t slot = request_slot(world, request), to = 0;
     enum resp_type why = cluster_check_slot(world, id, slot, reads, false, &to);
     const struct redis_client_state *visitor =
         why == RESP_MOVED ? redis_client_state_of(world, id, connection) : NULL;
@@ -208,6 +216,9 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     struct store *store = store_at(world, id);
     bool is_step = request->type == RESP_STEP;
     enum resp_type type = (enum resp_type)(is_step ? request->flags : request->type);
+    const bool is_session = resp_is_session_command(request->type);
+    if (is_session)
+        type = resp_session_admitted_as(request->type);
     struct message answer;
     bool room = evict_for_room(world, id); /* before each command, whatever it is */
     store->commands++;
@@ -238,6 +249,8 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     enum resp_type denied = refusal(world, id, type, room);
     if (denied != RESP_OK)
         return answer_of(request, denied, 0, 0);
+    if (is_session)
+        return session_command_run(world, id, connection, request);
     return is_step ? step_run(world, id, connection, request) : run_on_key(world, id, request);
 }
 
@@ -271,10 +284,11 @@ static COLD struct message run_checked(struct world *world, uint32_t id, uint32_
         return (struct message){0};
     }
     const struct message answer = run_any(world, id, connection, request);
-    if (type != RESP_STEP)
+    if (type != RESP_STEP && !resp_is_session_command(type))
         answer_count(world, id, type, answer.type);
     else if (answer.type != RESP_OK && answer.type != RESP_NIL && answer.type != RESP_ERROR)
-        answer_count(world, id, request->flags, answer.type); /* It was refused, so nothing ran. */
+        /* It was refused, so nothing ran. */
+        answer_count(world, id, type == RESP_STEP ? request->flags : type, answer.type);
     return answer;
 }
 

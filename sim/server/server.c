@@ -221,8 +221,7 @@ void server_gone(struct world *world, uint32_t id)
     stomp_end(world, id);
     rows_clear(&world->region, &v->channels, sizeof(struct channel));
     audiences_clear(world, &v->audiences);
-    audiences_clear(world, &v->visitors);
-    v->sessions = 0;
+    sessions_clear(world, id);
     positions_clear(world, id);
     v->noted = v->idle = v->idle_streams = v->pinged = (struct row_list){0, 0};
     v->accepting = 0;
@@ -334,6 +333,9 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
         break;
     case SERVER_EVENT_STATS:
         stomp_stats_due(world, id);
+        break;
+    case SERVER_EVENT_SESSIONS:
+        sessions_sweep(world, id);
         break;
     case SERVER_EVENT_POOL:
         pools_event(world, id, event);

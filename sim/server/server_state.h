@@ -167,6 +167,7 @@ struct job {
     name_id failure;       /* The name that its route has thrown, or has returned for a WS_TEXT. */
     uint8_t degraded;      /* An optional call or a health indicator has failed. */
     uint8_t worked;        /* 1: a thread has begun it */
+    uint16_t handler_status; /* The status to respond with once the session has been saved. */
     uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
     uint32_t token;     /* The caller's context (REQUEST_TOKEN), or 0. */
     /* Why it failed (failure_cause_pack), or 0 for an error of the server itself. */
@@ -224,7 +225,8 @@ struct server {
     uint64_t bus_received;
     struct rows visitors; /* sessions=memory */
     uint64_t sessions, sessions_unknown;
-    uint64_t late; /* timers of jobs that fired while the process stood still */
+    event_id session_sweep; /* It is set while there are sessions in memory. */
+    uint64_t late;          /* timers of jobs that fired while the process stood still */
 
     struct admission admission;
     struct spoiled spoiled;
@@ -292,6 +294,7 @@ enum server_event {
     SERVER_EVENT_RUN,
     SERVER_EVENT_SCANNED, /* The broker has found the subscribers for the job u32[0]. */
     SERVER_EVENT_STATS,
+    SERVER_EVENT_SESSIONS,
     SERVER_EVENT_MARKED /* The marking thread u32[0] of G1 is done. */
 };
 

@@ -133,6 +133,10 @@ void transaction_abort(struct query *query, const char *error);
 struct message step_run(struct world *world, uint32_t id, uint32_t connection,
                         const struct message *request);
 
+/* --- session.c: a command of Spring Session that the server has admitted ---------------------- */
+struct message session_command_run(struct world *world, uint32_t id, uint32_t connection,
+                                   const struct message *request);
+
 /* --- monitor.c: called after a command has run ------------------------------------------------ */
 void monitor_feed(const struct query *query);
 

@@ -9,7 +9,7 @@ struct job;
 
 /* One 32-bit entry per connection of a client, indexed by connection number, so a room is a
  * range of entries. In `audiences`, an entry is the WebSocket's channel, or 0 if there is none.
- * In `visitors`, it is a login (sessions.c). */
+ * In `visitors`, several entries describe a user's session (sessions.c). */
 struct connected_users {
     uint32_t client; /* ws_client_key, or 0 if the row is free. */
     uint32_t limit;
@@ -34,17 +34,21 @@ void audiences_clear(struct world *world, struct rows *audiences);
 const char *sessions_redis_name(const struct world *world, uint32_t id);
 /* Returns whether the request comes from a user who needs a session. */
 bool sessions_wanted(const struct job *job); /* Only call this if the server keeps sessions. */
-/* Looks up the session in this server's memory and returns 200 or 401. Returns 0 if Redis must
- * be queried. */
+/* Looks up the session in this server's memory, or starts a new one, and returns 200 or 401.
+ * Returns 0 if the session must be loaded from Redis. */
 uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job);
 /* Calls work_back when it is done. */
-void sessions_query_redis(struct world *world, uint32_t id, uint32_t job);
-/* Converts the Redis reply into the status 200 or 401. */
-/* Returns whether a request that has been handled must still write its session's access time. */
-bool sessions_must_save(const struct world *world, uint32_t id, const struct job *job);
-void sessions_save(struct world *world, uint32_t id, uint32_t job);
+void sessions_load(struct world *world, uint32_t id, uint32_t job);
+/* Sends the next command that saves the session, after which work_back is called. `status` is the
+ * result of the handler or of the previous command. Returns false if there is nothing to send, and
+ * `status` is then that of the response. */
+bool sessions_save(struct world *world, uint32_t id, uint32_t job, uint32_t *status);
+/* Converts the reply to HGETALL or EXISTS into a status. */
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response);
+/* Handles SERVER_EVENT_SESSIONS by removing the expired sessions from memory. */
+void sessions_sweep(struct world *world, uint32_t id);
+void sessions_clear(struct world *world, uint32_t id); /* Called when the process exits. */
 bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 
 #endif

@@ -50,10 +50,13 @@ static inline struct call_target *server_target(const struct world *world, uint3
 enum job_stage {
     STAGE_NONE,
     STAGE_DIRECT,
-    STAGE_SESSION,
+    STAGE_SESSION, /* HGETALL loads the session before the handler runs. */
     STAGE_BUS,
     STAGE_HEALTH,
-    STAGE_SESSION_SAVE
+    /* These save the session after the handler, in this order. */
+    STAGE_SESSION_EXISTS,
+    STAGE_SESSION_WRITE,
+    STAGE_SESSION_EXPIRE
 };
 
 struct job;

@@ -7,14 +7,18 @@
  * next request logs in again, which ends the previous login. The setting may name Sentinels instead
  * of a Redis server, and each new connection then asks them for the master (sim/outbound).
  *
- * Spring Session saves the access time after the handler, so even a request that only reads its
- * session fails while Redis refuses writes. Only redis_client=lettuce, which stands for Spring
- * Boot, does so: released designs size the pooled client for one command per request.
+ * A session expires after `session_timeout` without a request. With Redis, a request sends the
+ * commands of Spring Session 3.5's RedisSessionRepository, each in its own round trip: HGETALL
+ * before the handler, and EXISTS, HMSET and PEXPIREAT after it. A new session needs only the last
+ * two. So even a request that only reads its session fails while Redis refuses writes.
  */
-#include "sim/net/resp.h"
+#include "sim/engine/component_log.h"
+#include "sim/engine/minmax.h"
+#include "sim/net/resp_session.h"
 #include "sim/server/server_state.h"
 
-#define SESSION_BYTES 1000u /* Size of a session in Spring Session. */
+/* Tomcat's background thread runs every 10 s, and looks for expired sessions every sixth time. */
+#define SWEEP_INTERVAL_NS (60 * SECOND_NS)
 
 static const char *sessions_setting(const struct world *world, uint32_t id)
 {
@@ -51,80 +55,163 @@ static uint32_t status_of(struct world *world, uint32_t id, const struct job *jo
     return 401;
 }
 
+/* --- Sessions in memory ----------------------------------------------------------------------- */
+
 /* A first request that the user abandoned may be served after the request that replaced it, and
- * the server cannot tell which cookie the user received. So each user has two entries: the login
- * that was requested last, and the one that was started last. */
-enum { REQUESTED_LAST, STARTED_LAST, LOGINS };
+ * the server cannot tell which cookie the user received. So each user has two logins: the one that
+ * was requested last, and the one that was started last. The latter is 0 if there is no session. */
+enum { REQUESTED_LAST, STARTED_LAST, ACCESSED_MS_LOW, ACCESSED_MS_HIGH, SESSION_WORDS };
+
+/* Spring Boot passes the timeout to Tomcat in whole minutes, and as at least one. */
+static uint64_t memory_timeout_ms(const struct world *world, uint32_t id)
+{
+    const uint64_t timeout_ms = parameter_get(world, id, SERVER_SESSION_TIMEOUT) / MS_NS;
+    if (!server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        return timeout_ms;
+    return max_u64(timeout_ms / 60000, 1) * 60000;
+}
+
+static void remove_if_expired(struct world *world, uint32_t id, uint32_t *session)
+{
+    const uint64_t accessed_ms =
+        (uint64_t)session[ACCESSED_MS_HIGH] << 32 | session[ACCESSED_MS_LOW];
+    if (session[STARTED_LAST] == 0 ||
+        world->now_ns / MS_NS - accessed_ms < memory_timeout_ms(world, id))
+        return;
+    assert(server_of(world, id)->sessions != 0);
+    server_of(world, id)->sessions--;
+    session[REQUESTED_LAST] = session[STARTED_LAST] = 0;
+}
+
+static void schedule_sweep(struct world *world, uint32_t id)
+{
+    struct server *server = server_of(world, id);
+    if (server->sessions != 0 && server->session_sweep == 0)
+        server->session_sweep =
+            world_after(world, SWEEP_INTERVAL_NS, id, SERVER_EVENT_SESSIONS, &(struct payload){0});
+}
+
+void sessions_sweep(struct world *world, uint32_t id)
+{
+    struct server *server = server_of(world, id);
+    server->session_sweep = 0;
+    for (uint32_t row = 1; row <= server->visitors.used && !server_stands(world, id); row++) {
+        uint32_t *session;
+        for (uint32_t first = 1;
+             (session = connected_users_entry(world, &server->visitors, row, first)) != NULL;
+             first += SESSION_WORDS)
+            remove_if_expired(world, id, session);
+    }
+    schedule_sweep(world, id);
+}
+
+void sessions_clear(struct world *world, uint32_t id)
+{
+    struct server *server = server_of(world, id);
+    world_cancel_timer(world, &server->session_sweep);
+    audiences_clear(world, &server->visitors);
+    server->sessions = 0;
+}
+
+/* Returns whether the request has a session, which it then renews. */
+static bool memory_session_access(struct world *world, uint32_t id, const struct job *job,
+                                  bool is_new_login)
+{
+    struct server *server = server_of(world, id);
+    const struct ws_who last_entry = {job->visitor.client, job->visitor.number * SESSION_WORDS};
+    uint32_t row = is_new_login ? connected_users_need(world, &server->visitors, last_entry)
+                                : connected_users_find(world, &server->visitors, last_entry.client);
+    uint32_t *session = connected_users_entry(world, &server->visitors, row, last_entry.number);
+    if (session == NULL)
+        return false;
+    session -= SESSION_WORDS - 1;
+    remove_if_expired(world, id, session);
+    if (is_new_login) {
+        server->sessions += session[STARTED_LAST] == 0;
+        if (session[STARTED_LAST] == 0 || job->login - session[REQUESTED_LAST] <= INT32_MAX)
+            session[REQUESTED_LAST] = job->login;
+        session[STARTED_LAST] = job->login;
+        schedule_sweep(world, id);
+    }
+    if (session[REQUESTED_LAST] != job->login && session[STARTED_LAST] != job->login)
+        return false;
+    session[ACCESSED_MS_LOW] = (uint32_t)(world->now_ns / MS_NS);
+    session[ACCESSED_MS_HIGH] = (uint32_t)(world->now_ns / MS_NS >> 32);
+    return true;
+}
 
 uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job)
 {
-    struct server *server = server_of(world, id);
-    bool is_new_login = job->login == 0;
+    const bool is_new_login = job->login == 0;
     if (is_new_login)
         start_login(job);
-    if (!text_same_key(sessions_setting(world, id), "memory"))
-        return 0;
-    const struct ws_who last_entry = {job->visitor.client, job->visitor.number * LOGINS};
-    uint32_t row = is_new_login ? connected_users_need(world, &server->visitors, last_entry)
-                                : connected_users_find(world, &server->visitors, last_entry.client);
-    uint32_t *logins = connected_users_entry(world, &server->visitors, row, last_entry.number);
-    if (logins == NULL)
-        return status_of(world, id, job, false);
-    logins -= STARTED_LAST;
-    if (is_new_login) {
-        server->sessions += logins[STARTED_LAST] == 0;
-        if (logins[STARTED_LAST] == 0 || job->login - logins[REQUESTED_LAST] <= INT32_MAX)
-            logins[REQUESTED_LAST] = job->login;
-        logins[STARTED_LAST] = job->login;
-        return 200;
-    }
-    bool known = logins[REQUESTED_LAST] == job->login || logins[STARTED_LAST] == job->login;
-    return status_of(world, id, job, known);
+    if (text_same_key(sessions_setting(world, id), "memory"))
+        return status_of(world, id, job, memory_session_access(world, id, job, is_new_login));
+    return is_new_login ? 200 : 0;
 }
 
-/* Returns the session's Redis key, which is as long as a real one. */
-static uint64_t session_key(const struct job *job)
-{
-    uint64_t user = (uint64_t)job->visitor.client << 32 | job->visitor.number;
-    return (uint64_t)1 << 62 | ((user * 0x9e3779b97f4a7c15u ^ job->login) >> 2);
-}
+/* --- Sessions in Redis ------------------------------------------------------------------------ */
 
-static void sessions_call_redis(struct world *world, uint32_t id, uint32_t job,
-                                enum job_stage stage, enum resp_type type)
+static void send_command(struct world *world, uint32_t id, uint32_t job, enum job_stage stage,
+                         enum resp_type type, uint64_t timeout_s, uint64_t time_ms)
 {
-    const uint64_t key = session_key(job_at(world, server_of(world, id), job));
-    const uint64_t value = type == RESP_SET ? SESSION_BYTES : 0;
+    const struct job *j = job_at(world, server_of(world, id), job);
+    const uint64_t user = (uint64_t)j->visitor.client << 32 | j->visitor.number;
+    const uint64_t session = user * 0x9e3779b97f4a7c15u ^ j->login;
     struct call_request request = {.target = server_target_index(POOL_SESSIONS),
-                                   .message = {.bytes = resp_request_bytes(type, key, value),
-                                               .type = (uint16_t)type,
-                                               .command = {.key = key, .value_bytes = value}}};
+                                   .message =
+                                       resp_session_message(type, session, timeout_s, time_ms)};
     job_call_start(world, id, job, stage, &request);
 }
 
-void sessions_query_redis(struct world *world, uint32_t id, uint32_t job)
+void sessions_load(struct world *world, uint32_t id, uint32_t job)
 {
-    const bool is_new_login =
-        (job_at(world, server_of(world, id), job)->flags & HTTP_FLAG_SESSION) != 0;
-    sessions_call_redis(world, id, job, STAGE_SESSION, is_new_login ? RESP_SET : RESP_GET);
+    send_command(world, id, job, STAGE_SESSION, RESP_SESSION_HGETALL, 0, 0);
 }
 
-bool sessions_must_save(const struct world *world, uint32_t id, const struct job *job)
+/* Spring Session's filter saves the session even if the handler has failed. A failed login has no
+ * session to save. */
+bool sessions_save(struct world *world, uint32_t id, uint32_t job, uint32_t *status)
 {
-    return job->stage != STAGE_SESSION_SAVE && sessions_wanted(job) &&
-           (job->flags & HTTP_FLAG_SESSION) == 0 &&
-           parameter_get(world, id, SERVER_LETTUCE + LETTUCE_CLIENT) != 0 &&
-           sessions_redis_name(world, id)[0] != 0;
-}
+    struct job *j = job_at(world, server_of(world, id), job);
+    const bool is_new = (j->flags & HTTP_FLAG_SESSION) != 0;
+    const bool is_saving = j->stage >= STAGE_SESSION_EXISTS;
+    if (j->stage == STAGE_SESSION || !sessions_wanted(j) || j->login == 0 ||
+        (*status != 200 && (is_saving || is_new)))
+        return false;
+    if (!is_saving)
+        j->handler_status = (uint16_t)*status;
+    /* The store may also have been removed by `set` while the session was being saved. */
+    if (j->stage == STAGE_SESSION_EXPIRE ||
+        server_target(world, id, POOL_SESSIONS)->settings.name[0] == 0) {
+        *status = j->handler_status;
+        return false;
+    }
 
-void sessions_save(struct world *world, uint32_t id, uint32_t job)
-{
-    sessions_call_redis(world, id, job, STAGE_SESSION_SAVE, RESP_SET);
+    const uint64_t timeout_s = parameter_get(world, id, SERVER_SESSION_TIMEOUT) / SECOND_NS;
+    const uint64_t accessed_ms = j->since_ns / MS_NS;
+    if (j->stage == STAGE_SESSION_WRITE)
+        send_command(world, id, job, STAGE_SESSION_EXPIRE, RESP_SESSION_PEXPIREAT, 0,
+                     accessed_ms + timeout_s * 1000);
+    else if (is_new || j->stage == STAGE_SESSION_EXISTS)
+        send_command(world, id, job, STAGE_SESSION_WRITE, RESP_SESSION_HMSET,
+                     is_new ? timeout_s : 0, accessed_ms);
+    else
+        send_command(world, id, job, STAGE_SESSION_EXISTS, RESP_SESSION_EXISTS, 0, 0);
+    return true;
 }
 
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response)
 {
-    return status_of(world, id, job, response->type != RESP_NIL);
+    const bool exists = response->type != RESP_NIL;
+    if (job->stage == STAGE_SESSION)
+        return status_of(world, id, job, exists);
+    if (exists)
+        return 200;
+    component_log_often_at(world, id, SEVERITY_ERROR,
+                           "java.lang.IllegalStateException: Session was invalidated");
+    return 500;
 }
 
 bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)

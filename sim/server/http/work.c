@@ -228,9 +228,7 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
     } else if (j->post != 0 && j->stage == STAGE_NONE && status == 200 &&
                server_of(world, id)->usual.publishes) {
         job_publish(world, id, job);
-    } else if (server_of(world, id)->usual.sessions && status == 200 &&
-               sessions_must_save(world, id, j)) {
-        sessions_save(world, id, job);
+    } else if (server_of(world, id)->usual.sessions && sessions_save(world, id, job, &status)) {
         work_away(world, id, job);
     } else if (j->type == HTTP_REQUEST && j->post == 0) {
         answer_begin(world, id, job, status == 200 ? injected_fault_status(world, id) : status);
@@ -245,7 +243,7 @@ COLD static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
     struct job *j = job_at(world, server_of(world, id), job);
     uint32_t status = sessions_wanted(j) ? sessions_lookup(world, id, j) : 200;
     if (status == 0) {
-        sessions_query_redis(world, id, job);
+        sessions_load(world, id, job);
         work_away(world, id, job);
     } else if (status != 200) {
         answer_begin(world, id, job, status);
