@@ -13,8 +13,10 @@ void lettuce_configure(struct world *world, uint32_t id, struct redis_client_par
 {
     const unsigned first = parameters.lettuce;
     struct calls *calls = calls_of(world, id);
-    if (calls->lettuce == 0 && parameter_get(world, id, first + LETTUCE_CLIENT) != 0)
-        calls->lettuce = arena_take(&world->region, sizeof(struct lettuce));
+    if (calls->lettuce == 0 && parameter_get(world, id, first + LETTUCE_CLIENT) != 0 &&
+        (calls->lettuce = arena_take(&world->region, sizeof(struct lettuce))) != 0)
+        lettuce_of(world, id)->read_random =
+            stream_of(world->seed, component_at(world, id)->name, "read-from");
     if (calls->lettuce == 0)
         return;
     struct lettuce *lettuce = lettuce_of(world, id);
@@ -143,6 +145,16 @@ void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call)
     c->state = ATTEMPT_GATED;
     calls_of(world, id)->lettuce_has_work |=
         endpoint->is_retired || endpoint->role == ENDPOINT_PIPELINE;
+}
+
+void lettuce_resubmit(struct world *world, uint32_t id, uint32_t index)
+{
+    const uint32_t last = lettuce_endpoint_at(world, id, index)->buffered.last;
+    for (uint32_t call = 0; call != last;) {
+        call = lettuce_endpoint_at(world, id, index)->buffered.first;
+        lettuce_withdraw(world, id, call);
+        lettuce_submit(world, id, call);
+    }
 }
 
 /* TRUTH lettuce.shared: a command does not wait for the replies to earlier ones. */

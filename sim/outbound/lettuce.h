@@ -25,6 +25,18 @@ enum lettuce_parameter {
     LETTUCE_PARAMETERS
 };
 
+/* The choices of lettuce.read-from. Those after READ_FROM_UPSTREAM can read from a replica. */
+enum read_from {
+    READ_FROM_NONE,
+    READ_FROM_UPSTREAM,
+    READ_FROM_UPSTREAM_PREFERRED,
+    READ_FROM_REPLICA_PREFERRED,
+    READ_FROM_REPLICA,
+    READ_FROM_LOWEST_LATENCY,
+    READ_FROM_ANY,
+    READ_FROM_ANY_REPLICA
+};
+
 /* TRUTH lettuce.defaults */
 #define LETTUCE_TIMEOUT_NS         (60 * SECOND_NS)
 #define LETTUCE_CONNECT_TIMEOUT_NS (10 * SECOND_NS)

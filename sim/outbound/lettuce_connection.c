@@ -40,6 +40,15 @@ uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum 
     return index;
 }
 
+uint32_t lettuce_ensure(struct world *world, uint32_t id, uint32_t target, enum endpoint_role role,
+                        uint32_t node)
+{
+    uint32_t index = lettuce_find(world, id, target, role, node);
+    if (index == 0 && (index = lettuce_create(world, id, target, role, node)) != 0)
+        lettuce_connect(world, id, index);
+    return index;
+}
+
 /* --- The timer -------------------------------------------------------------------------------- */
 
 void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns)
@@ -190,9 +199,10 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
         lettuce_close(world, id, index, REFUSED_CONNECT);
         return;
     }
-    if (endpoint->last_peer == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
+    if (endpoint->last_peer == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS &&
+        endpoint->role != ENDPOINT_REPLICA) {
         /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
-        if (endpoint_has_commands(endpoint))
+        if (endpoint_has_commands(endpoint) || endpoint->buffered.first != 0)
             component_log_often_at(world, id, SEVERITY_ERROR,
                                    "RedisConnectionFailureException: Unable to connect to Redis");
         lettuce_fail_first_connect(world, id, index);
@@ -203,6 +213,9 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
     endpoint->attempts++;
     lettuce_timer_set(world, id, index,
                       lettuce_reconnect_delay(world, id, endpoint->attempts, endpoint->created_ns));
+    /* Lettuce chooses only among the replicas that it could connect to. */
+    if (endpoint->last_peer == 0)
+        lettuce_resubmit(world, id, index);
 }
 
 /* If no Sentinel responds, the watchdog uses the previous address. */
@@ -318,6 +331,8 @@ void lettuce_advance_connection(struct world *world, uint32_t id, uint32_t index
         for (uint32_t call = endpoint->buffered.first; endpoint->last_peer == 0 && call != 0;
              call = outgoing_call_at(world, id, call)->next)
             call_timer_ensure(world, id, call);
+        if (endpoint->last_peer == 0)
+            endpoint->latency_ns = world->now_ns - endpoint->created_ns;
         endpoint->state = ENDPOINT_ACTIVE;
         endpoint->last_peer = endpoint->connector.to;
         if (endpoint->attempts != 0)

@@ -31,11 +31,13 @@
         "(TCP_USER_TIMEOUT)", \
         "보낸 데이터의 ACK가 이 시간 동안 오지 않으면 Lettuce 커넥션을 닫습니다(TCP_USER_TIMEOUT)"}, \
     [(first) + LETTUCE_READ_FROM] = {"lettuce.read-from", UNIT_CHOICE, 0, 0, "none", \
-        "none|upstream", true, \
-        "With upstream, Lettuce subscribes to the Sentinels and follows a failover. With none, it " \
-        "looks up the master only after its connection has closed", \
-        "upstream이면 Lettuce가 Sentinel을 구독해 페일오버를 따라갑니다. none이면 커넥션이 닫힌 " \
-        "뒤에만 마스터를 다시 조회합니다"}, \
+        "none|upstream|upstream-preferred|replica-preferred|replica|lowest-latency|any|" \
+        "any-replica", true, \
+        "Nodes that Lettuce reads from, with Sentinel or Cluster. With any value but none, it " \
+        "also subscribes to the Sentinels and follows a failover. With none, it looks up the " \
+        "master only after its connection has closed", \
+        "Sentinel이나 클러스터에서 Lettuce가 읽기를 보낼 노드. none이 아니면 Sentinel을 구독해 " \
+        "페일오버도 따라갑니다. none이면 커넥션이 닫힌 뒤에만 마스터를 다시 조회합니다"}, \
     [(first) + LETTUCE_REFRESH_ADAPTIVE] = {"cluster.refresh.adaptive", UNIT_BOOLEAN, 0, 1, "no", \
         NULL, true, "Lettuce reloads a Redis Cluster's slot map after a MOVED or five " \
         "reconnect attempts, at most once per adaptiveRefreshTriggersTimeout", \

@@ -1,5 +1,5 @@
 /*
- * Makes Lettuce follow a Sentinel failover with read-from=upstream (SentinelConnector).
+ * Makes Lettuce follow a Sentinel failover with any read-from (SentinelConnector).
  *
  * An event from a Sentinel schedules a refresh. The refresh asks the first Sentinel that responds
  * for the master and its replicas, connects to all of them, and waits until each has responded or
@@ -9,6 +9,7 @@
  * finish first.
  */
 #include "sim/outbound/lettuce_state.h"
+#include "sim/outbound/replica_reads.h"
 #include "sim/net/payload.h"
 #include "sim/net/redis_string.h"
 #include "sim/net/resp.h"
@@ -27,11 +28,9 @@ static void sentinels_connect(struct world *world, uint32_t id, uint32_t target)
 {
     const char *names = call_target_names(world, call_target_at(world, id, target));
     for (uint32_t i = 0; i < names_count(names); i++) {
-        uint32_t sentinel = component_named(world, names, i), index;
-        if (sentinel != 0 &&
-            lettuce_find(world, id, target, ENDPOINT_SENTINEL_EVENTS, sentinel) == 0 &&
-            (index = lettuce_create(world, id, target, ENDPOINT_SENTINEL_EVENTS, sentinel)) != 0)
-            lettuce_connect(world, id, index);
+        const uint32_t sentinel = component_named(world, names, i);
+        if (sentinel != 0)
+            lettuce_ensure(world, id, target, ENDPOINT_SENTINEL_EVENTS, sentinel);
     }
 }
 
@@ -81,6 +80,10 @@ void lettuce_on_active(struct world *world, uint32_t id, uint32_t index)
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->role == ENDPOINT_SENTINEL_EVENTS) {
         events_subscribe(world, id, endpoint->connector.socket);
+    } else if (endpoint->role == ENDPOINT_REPLICA &&
+               call_target_at(world, id, endpoint->target)->settings.lookup == LOOKUP_CLUSTER) {
+        replica_reads_enable(world, id, endpoint->connector.socket);
+        endpoint->sent++; /* No call has this sequence number, so the reply is discarded. */
     } else if (endpoint->role == ENDPOINT_PROBE) {
         calls_of(world, id)->lettuce_has_work = 1;
     } else if (endpoint->role == ENDPOINT_COMMANDS &&
@@ -142,23 +145,25 @@ static uint32_t probe_find(const struct world *world, uint32_t id, uint32_t refr
     return 0;
 }
 
-/* MasterReplicaConnectionProvider.setKnownNodes keeps only the nodes that have responded. */
-static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
+static void refresh_apply_master(struct world *world, uint32_t id, uint32_t index)
 {
     const uint32_t target = lettuce_endpoint_at(world, id, index)->target;
     const uint32_t master = lettuce_endpoint_at(world, id, index)->node;
     const uint32_t current = lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0);
     const uint32_t probe = master != 0 ? probe_find(world, id, index, master) : 0;
-    if (current == 0 || probe_find(world, id, index, 0) == 0)
+    struct lettuce_endpoint *commands =
+        current != 0 ? lettuce_endpoint_at(world, id, current) : NULL;
+    const bool has_connection =
+        commands != NULL && commands->state != ENDPOINT_NO_MASTER && commands->node != 0;
+    if (probe != 0 && has_connection && commands->node == master) {
+        commands->latency_ns = lettuce_endpoint_at(world, id, probe)->latency_ns;
         return;
-    struct lettuce_endpoint *commands = lettuce_endpoint_at(world, id, current);
-    const bool has_connection = commands->state != ENDPOINT_NO_MASTER && commands->node != 0;
-    if (probe != 0 && has_connection && commands->node == master)
-        return;
+    }
     /* Commands for an unreachable node fail, and are not sent to the new master. */
-    if (has_connection && probe_find(world, id, index, commands->node) != 0)
+    if (has_connection && (probe_find(world, id, index, commands->node) != 0 ||
+                           lettuce_find(world, id, target, ENDPOINT_REPLICA, commands->node) != 0))
         commands->is_retired = 1;
-    else
+    else if (current != 0)
         lettuce_close(world, id, current, REFUSED_BROKEN);
     const uint32_t next =
         probe != 0 ? probe : lettuce_create(world, id, target, ENDPOINT_COMMANDS, master);
@@ -173,6 +178,46 @@ static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
     sentinels_connect(world, id, target);
 }
 
+static void refresh_apply_replicas(struct world *world, uint32_t id, uint32_t index)
+{
+    const uint32_t target = lettuce_endpoint_at(world, id, index)->target;
+    const uint32_t master = lettuce_endpoint_at(world, id, index)->node;
+    for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
+        struct lettuce_endpoint *replica = lettuce_endpoint_at(world, id, i);
+        if (replica->target != target || replica->role != ENDPOINT_REPLICA ||
+            replica->state == ENDPOINT_CLOSED)
+            continue;
+        const uint32_t probe = probe_find(world, id, index, replica->node);
+        if (probe == 0)
+            lettuce_close(world, id, i, REFUSED_BROKEN);
+        else if (replica->node == master)
+            replica->is_retired = 1;
+        else
+            replica->latency_ns = lettuce_endpoint_at(world, id, probe)->latency_ns;
+    }
+    for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
+        struct lettuce_endpoint *probe = lettuce_endpoint_at(world, id, i);
+        if (is_probe_of(probe, index) && probe->node != master &&
+            lettuce_find(world, id, target, ENDPOINT_REPLICA, probe->node) == 0)
+            probe->role = ENDPOINT_REPLICA;
+    }
+}
+
+/* MasterReplicaConnectionProvider.setKnownNodes keeps only the nodes that have responded. */
+static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
+{
+    const uint32_t target = lettuce_endpoint_at(world, id, index)->target;
+    const bool reads_replicas =
+        lettuce_reads_replicas(world, id, call_target_at(world, id, target));
+    if (probe_find(world, id, index, 0) == 0 ||
+        (!reads_replicas && lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0) == 0))
+        return;
+    if (reads_replicas)
+        refresh_apply_replicas(world, id, index);
+    refresh_apply_master(world, id, index);
+    lettuce_resubmit(world, id, index);
+}
+
 void lettuce_refresh_try_finish(struct world *world, uint32_t id, uint32_t index)
 {
     for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
@@ -184,5 +229,5 @@ void lettuce_refresh_try_finish(struct world *world, uint32_t id, uint32_t index
     for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++)
         if (is_probe_of(lettuce_endpoint_at(world, id, i), index))
             lettuce_close(world, id, i, 0);
-    lettuce_close(world, id, index, 0);
+    lettuce_close(world, id, index, REFUSED_CONNECT); /* Calls remain if no node responded. */
 }

@@ -19,12 +19,14 @@ struct lettuce {
     uint64_t adaptive_timeout_ns; /* The minimum interval between adaptive refreshes. */
     uint64_t timeout_ns;          /* The command timeout of the routes' targets. */
     uint64_t timer_start_ns;      /* The phase of a timer that a subscription has started, or 0. */
+    struct stream read_random;    /* It picks the node for read-from=any and any-replica. */
 };
 
 enum endpoint_role {
     ENDPOINT_COMMANDS,
+    ENDPOINT_REPLICA,         /* Carries the reads that read-from sends to the replica `node`. */
     ENDPOINT_PIPELINE,        /* Carries one pipeline, and closes when that call has ended. */
-    ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
+    ENDPOINT_SENTINEL_EVENTS, /* read-from subscribes to the Sentinel `node`. */
     ENDPOINT_REFRESH,         /* Queries a Sentinel for all nodes, and then waits for its probes. */
     ENDPOINT_PROBE,           /* Tests whether `node` responds, on behalf of its `refresh`. */
     ENDPOINT_SLOT_LOOKUP /* Reloads the slot map, and buffers commands until a map is available. */
@@ -63,6 +65,7 @@ struct lettuce_endpoint {
     /* The socket has failed, so the oldest command in flight gets the exception. */
     uint8_t was_reset;
     event_id timer;
+    uint64_t latency_ns; /* The time that the node's last probe took, or 0 if it is unknown. */
     uint64_t next_adaptive_refresh_ns; /* There is no adaptive refresh before this time. */
 };
 
@@ -80,16 +83,25 @@ static inline struct lettuce_endpoint *lettuce_endpoint_at(const struct world *w
 
 static inline bool endpoint_has_commands(const struct lettuce_endpoint *endpoint)
 {
-    return endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_PIPELINE;
+    return endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_REPLICA ||
+           endpoint->role == ENDPOINT_PIPELINE;
 }
 
 /* Until the shared connection exists, Spring Data Redis lets one thread at a time try to connect.
  * The others wait for its lock without a timeout, and then each makes an attempt of its own.  With
- * a cluster, that attempt loads the slot map. */
+ * a cluster, that attempt loads the slot map, and for reads from replicas it lists the nodes. */
 static inline bool endpoint_awaits_first_connection(const struct lettuce_endpoint *endpoint)
 {
     return endpoint->last_peer == 0 && endpoint->node == 0 && endpoint->state != ENDPOINT_CLOSED &&
-           (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP);
+           (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP ||
+            endpoint->role == ENDPOINT_REFRESH);
+}
+
+static inline bool lettuce_reads_replicas(const struct world *world, uint32_t id,
+                                          const struct call_target *target)
+{
+    return target->settings.uses_lettuce && target->settings.lookup != LOOKUP_DIRECT &&
+           lettuce_of(world, id)->settings[LETTUCE_READ_FROM] > READ_FROM_UPSTREAM;
 }
 
 /* Returns true if the call uses Lettuce. Locks on a route's target still use the pool, as in
@@ -109,6 +121,8 @@ void lettuce_configure(struct world *world, uint32_t id, struct redis_client_par
 /* Decides whether the commands for a route's target use Lettuce. */
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target);
 void lettuce_submit(struct world *world, uint32_t id, uint32_t call);
+/* Routes the endpoint's buffered commands again. They may return to the same endpoint. */
+void lettuce_resubmit(struct world *world, uint32_t id, uint32_t index);
 /* Removes a call that has timed out or was cancelled. Its reply will be discarded. */
 void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call);
 bool lettuce_next(struct world *world, uint32_t id, struct call_result *result);
@@ -121,6 +135,10 @@ void lettuce_on_remove(struct world *world, uint32_t id);
 /* Returns the open endpoint, or 0.  A `node` of 0 matches any node. */
 uint32_t lettuce_find(const struct world *world, uint32_t id, uint32_t target,
                       enum endpoint_role role, uint32_t node);
+/* Like lettuce_find, but creates and connects a missing endpoint. Returns 0 if the region is full.
+ */
+uint32_t lettuce_ensure(struct world *world, uint32_t id, uint32_t target, enum endpoint_role role,
+                        uint32_t node);
 /* Returns a waiting endpoint without a timer, or 0 if the region is full. */
 uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum endpoint_role role,
                         uint32_t node);
@@ -147,6 +165,12 @@ void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
 void lettuce_slots_on_timer(struct world *world, uint32_t id, uint32_t index);
 void lettuce_slots_on_result(struct world *world, uint32_t id, uint32_t target,
                              enum slot_refresh_result result);
+
+/* lettuce_read_from.c */
+/* Returns the endpoint for a read, or 0 if the region is full. `master` is the cluster node that
+ * serves the command's slot, or 0 with Sentinel. */
+uint32_t lettuce_route_read(struct world *world, uint32_t id, const struct outgoing_call *c,
+                            uint32_t master);
 
 /* lettuce_sentinel.c */
 void lettuce_on_active(struct world *world, uint32_t id, uint32_t index);

@@ -7,6 +7,7 @@
 #include "sim/net/redis_string.h"
 #include "sim/net/resp_session.h"
 #include "sim/net/resp_step.h"
+#include "sim/outbound/lettuce_state.h"
 
 /* These are the defaults of scanInterval and timeout in Redisson 3.52. */
 #define SENTINEL_SCAN_INTERVAL_NS SECOND_NS
@@ -81,6 +82,13 @@ static void replica_scan_finish(struct world *world, uint32_t id, uint32_t index
     replica_scan_set_timer(world, id, index,
                            target->settings.lookup == LOOKUP_CLUSTER ? CLUSTER_SCAN_INTERVAL_NS
                                                                      : SENTINEL_SCAN_INTERVAL_NS);
+    if (!lettuce_reads_replicas(world, id, target))
+        return;
+    if (scan->socket != 0) /* Lettuce repeats only a scan that has failed. */
+        world_cancel_timer(world, &scan->timer);
+    const uint32_t lookup = lettuce_find(world, id, index, ENDPOINT_SLOT_LOOKUP, 0);
+    if (lookup != 0)
+        lettuce_resubmit(world, id, lookup);
 }
 
 /* The known replicas stay in use, and the next scan queries the next address. */
@@ -91,20 +99,33 @@ static void replica_scan_fail(struct world *world, uint32_t id, uint32_t index)
         tcp_close(world, scan->socket, id);
     scan->socket = 0;
     scan->node_index++;
-    replica_scan_finish(world, id, index);
+    /* A connection that closes between scans does not make Lettuce scan again. */
+    if (scan->is_scanning || calls_of(world, id)->read_mode != READ_MODE_MASTER)
+        replica_scan_finish(world, id, index);
+}
+
+void replica_scan_request(struct world *world, uint32_t id, uint32_t index)
+{
+    struct call_target *target = call_target_at(world, id, index);
+    if (target->replica_scan == 0)
+        target->replica_scan = arena_take(&world->region, sizeof(struct replica_scan));
+    if (target->replica_scan != 0 && !replica_scan_get(world, target)->is_scanning)
+        replica_scan_begin(world, id, index);
+}
+
+bool replica_scan_has_ended(const struct world *world, const struct call_target *target)
+{
+    return target->replica_scan != 0 && replica_scan_get(world, target)->has_scanned != 0;
 }
 
 bool replicas_are_known(struct world *world, uint32_t id, uint32_t index)
 {
-    struct call_target *target = call_target_at(world, id, index);
+    const struct call_target *target = call_target_at(world, id, index);
     if (calls_of(world, id)->read_mode == READ_MODE_MASTER)
         return true;
-    if (target->replica_scan != 0)
-        return replica_scan_get(world, target)->has_scanned != 0;
-    target->replica_scan = arena_take(&world->region, sizeof(struct replica_scan));
-    if (target->replica_scan != 0)
-        replica_scan_begin(world, id, index);
-    return false;
+    if (target->replica_scan == 0)
+        replica_scan_request(world, id, index);
+    return replica_scan_has_ended(world, target);
 }
 
 void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped)
@@ -114,7 +135,8 @@ void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, boo
     scan->timer = 0;
     if (stopped)
         replica_scan_set_timer(world, id, index, SENTINEL_SCAN_INTERVAL_NS);
-    else if (calls_of(world, id)->read_mode == READ_MODE_MASTER ||
+    else if ((calls_of(world, id)->read_mode == READ_MODE_MASTER &&
+              !lettuce_reads_replicas(world, id, target)) ||
              target->settings.lookup == LOOKUP_DIRECT)
         replica_scan_stop(world, id, target, true);
     else if (scan->is_scanning)
@@ -169,8 +191,8 @@ void replica_scan_stop(struct world *world, uint32_t id, struct call_target *tar
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static bool call_is_read_only(const struct world *world, const struct call_target *target,
-                              const struct outgoing_call *call)
+bool call_is_read_only(const struct world *world, const struct call_target *target,
+                       const struct outgoing_call *call)
 {
     const struct message *message = &call->request.message;
     if (call_has_flag(call, CALL_HEALTH | CALL_PIPELINED))
@@ -185,11 +207,17 @@ static bool call_is_read_only(const struct world *world, const struct call_targe
     return step->operation == OPERATION_GET;
 }
 
-static bool replica_serves_slot(const struct world *world, const struct slot_range *replica,
-                                uint32_t slot)
+uint32_t replica_of_slot(const struct world *world, const struct call_target *target, uint32_t slot,
+                         uint32_t i)
 {
-    return slot >= replica->first && slot <= replica->last &&
-           component_is_process(world, replica->node);
+    const struct replica_scan *scan = replica_scan_get(world, target);
+    for (uint32_t k = 0; k < scan->replicas.count; k++) {
+        const struct slot_range *replica = vector_at(&world->region, &scan->replicas, k);
+        if (slot >= replica->first && slot <= replica->last &&
+            component_is_process(world, replica->node) && i-- == 0)
+            return replica->node;
+    }
+    return 0;
 }
 
 uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
@@ -200,16 +228,11 @@ uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct 
         return 0;
     struct replica_scan *scan = replica_scan_get(world, target);
     const uint32_t slot = call_slot(call);
-    uint32_t count = mode == READ_MODE_MASTER_SLAVE;
-    for (uint32_t i = 0; i < scan->replicas.count; i++)
-        count += replica_serves_slot(world, vector_at(&world->region, &scan->replicas, i), slot);
-    uint32_t position = count != 0 ? scan->round_robin++ % count : 0;
-    for (uint32_t i = 0; i < scan->replicas.count; i++) {
-        const struct slot_range *replica = vector_at(&world->region, &scan->replicas, i);
-        if (replica_serves_slot(world, replica, slot) && position-- == 0)
-            return replica->node;
-    }
-    return 0;
+    uint32_t count = 0;
+    while (replica_of_slot(world, target, slot, count) != 0)
+        count++;
+    count += mode == READ_MODE_MASTER_SLAVE; /* The position after the replicas is the master's. */
+    return count != 0 ? replica_of_slot(world, target, slot, scan->round_robin++ % count) : 0;
 }
 
 void replica_reads_enable(struct world *world, uint32_t id, uint32_t socket)
