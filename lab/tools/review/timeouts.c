@@ -67,15 +67,19 @@ static void callers_try(const struct planner *planner, struct fix_description de
         if (!review_fact(planner->review, id, FACT_APP, NULL) ||
             !review_calls(planner->review, id, planner->id))
             continue;
-        /* A server that keeps only its cache or its sessions there has no call to make optional. */
-        if (change.optional &&
-            !word_listed(backend_call_of(planner->review, id, planner->id).address,
-                         parameter_text(planner->world, id, SERVER_CALLS)))
+        const struct world *world = planner->world;
+        const char *address = backend_call_of(planner->review, id, planner->id).address;
+        const bool is_called = word_listed(address, parameter_text(world, id, SERVER_CALLS));
+        const bool is_cache = word_listed(address, parameter_text(world, id, SERVER_CACHE));
+        /* A server that keeps only its sessions there has no call to make optional. */
+        if (change.optional && !is_called && !is_cache)
             continue;
         text_printf(&text, "set %s", review_name(planner->review, id));
         if (change.timeout_ns != 0)
             timeout_add(planner, id, change.timeout_ns, &text);
-        if (change.optional)
+        if (change.optional && is_cache)
+            text_add(&text, " cache_error_handler=yes");
+        if (change.optional && is_called)
             text_printf(&text, " calls_optional=%s", change.optional);
         if (change.settings)
             text_printf(&text, " %s", change.settings);

@@ -46,15 +46,12 @@ static bool is_startup_dependency(const struct compose_service *service,
            !import_has_word(service->name, "frontend|front|ui|nginx|proxy");
 }
 
-/* A dependency is modeled as a cache only if its errors count as misses. Spring propagates them
- * unless a handler swallows them. Without sources, a variable such as SPRING_CACHE_TYPE=redis is
- * taken as enough evidence. */
+/* Without sources, a variable such as SPRING_CACHE_TYPE=redis is taken as enough evidence. */
 static bool is_cache(const struct compose_service *service,
                      const struct compose_service *dependency, uint32_t use_flags)
 {
     if (spring_has_sources(service) && dependency->type == PART_STORE)
-        return spring_caches_in_redis(service) &&
-               spring_feature(service, FEATURE_CACHE_HANDLER).file;
+        return spring_caches_in_redis(service);
     bool is_declared = dependency->type == PART_MEMCACHED ||
                        (dependency->type == PART_STORE && (use_flags & USE_CACHES));
     for (uint32_t i = 0; dependency->type == PART_STORE && i < service->environment.count; i++) {
@@ -487,10 +484,8 @@ static void write_server_assumptions(const struct compose *compose,
     if (calls->cache >= 0 && !service->background)
         import_assume_setting(
             compose->import, "cold",
-            TR("cold=10%%: all requests to %s are reads, 10%% of them miss the cache, "
-               "and a cache error counts as a miss.",
-               "cold=10%%: %s의 요청은 모두 읽기이고 10%%가 캐시 미스이며, 캐시 오류도 "
-               "미스로 처리합니다."),
+            TR("cold=10%%: all requests to %s are reads, and 10%% of them miss the cache.",
+               "cold=10%%: %s의 요청은 모두 읽기이고 10%%가 캐시 미스입니다."),
             name);
     if (calls->count + (calls->queue >= 0) > 1 && !service->background)
         import_assume(compose->import, "%s",
@@ -512,7 +507,8 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     uint64_t route_timeout_ns = compose_is_gateway(service) && !service->is_worker
                                     ? write_gateway_routes(compose, service, &calls)
                                     : 0;
-    struct runtime_needs needs = {.has_cache = calls.cache >= 0};
+    struct runtime_needs needs = {.has_cache = calls.cache >= 0,
+                                  .has_sessions = calls.sessions >= 0};
     for (uint32_t i = calls.count; i-- > 0;)
         needs.database = compose_is_sql(&compose->services[calls.indexes[i]])
                              ? &compose->services[calls.indexes[i]]

@@ -7,8 +7,10 @@
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/lettuce.h"
 #include "lab/tools/import/project/spring/redisson.h"
+#include "sim/engine/ascii.h"
 
 #define TR(en, ko)    tr(compose->import->language, en, ko)
+#define READ_FROM_KEY "spring.data.redis.lettuce.read-from"
 #define KAFKA         "spring.kafka."
 #define RABBIT_PREFIX "spring.rabbitmq.listener.simple."
 
@@ -67,28 +69,90 @@ bool spring_uses_jedis(const struct compose_service *service)
              (spring_depends_on(service, "exclu") && spring_depends_on(service, "lettuce"))));
 }
 
-/* Any ReadFrom makes Lettuce subscribe to the Sentinels.  Reads from replicas are not simulated. */
-static void sentinel_client_import(struct compose *compose, const struct compose_service *service,
-                                   struct component_settings *settings, const char *address)
+/* Returns the value of lettuce.read-from for the name of a ReadFrom, or NULL. As in Spring Boot,
+ * only letters count, so this also accepts the constants. */
+static const char *read_from_value(const char *name)
 {
-    const char *key = "spring.data.redis.lettuce.read-from";
-    struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE),
-                       source = spring_feature(service, FEATURE_READ_FROM);
+    static const struct {
+        const char *names, *value;
+    } values[] = {{"upstream master", "upstream"},
+                  {"upstreampreferred masterpreferred", "upstream-preferred"},
+                  {"replicapreferred slavepreferred", "replica-preferred"},
+                  {"replica slave", "replica"},
+                  {"lowestlatency nearest", "lowest-latency"},
+                  {"any", "any"},
+                  {"anyreplica", "any-replica"}};
+    char letters[PROPERTY_VALUE_BYTES];
+    struct text text = TEXT_CLEARED(letters);
+    for (; *name != 0; name++)
+        if (ascii_lower(*name) >= 'a' && ascii_lower(*name) <= 'z')
+            text_add_char(&text, ascii_lower(*name));
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+        if (list_has(values[i].names, letters))
+            return values[i].value;
+    return NULL;
+}
+
+/* Returns where the app sets a ReadFrom, if it does, and writes its name. */
+static struct source_line read_from_find(struct compose *compose,
+                                         const struct compose_service *service, const char *address,
+                                         char name[PROPERTY_VALUE_BYTES])
+{
+    const struct source_line source = spring_feature(service, FEATURE_READ_FROM);
+    char *code = source.file ? source_code_read(source.file) : NULL;
+    const char *call = code ? strstr(code, ".readFrom(") : NULL;
+    name[0] = 0;
+    if (call && sscanf(call, ".readFrom( ReadFrom.%31[A-Za-z_]", name) != 1)
+        sscanf(call, ".readFrom( %31[A-Za-z_]", name);
+    free(code);
+    /* The code runs after the properties, which apply only to Spring Boot's own factory. */
+    if (source.file || spring_feature(service, FEATURE_CUSTOM_LETTUCE).file)
+        return source;
+
     const struct property *property =
-        factory.file ? NULL : boot_setting_find(compose, service, key, NULL, address);
-    if (!property && !source.file) {
-        bool is_before_boot_3_5 = service->spring->version != 0 && service->spring->version < 305;
-        import_fact(compose->import, FACT_FAILOVER_KEY, address,
-                    factory.file ? factory : service->source, "%s",
-                    factory.file || is_before_boot_3_5
-                        ? "LettuceClientConfiguration.readFrom(UPSTREAM)"
-                        : "spring.data.redis.lettuce.read-from: upstream");
-        return;
-    }
-    compose_variable(service, key);
-    component_settings_try(settings, "lettuce.read-from", "upstream");
-    import_fact(compose->import, "lettuce.read-from", NULL, property ? property->source : source,
-                "%s", property ? key : "ReadFrom");
+        boot_setting_find(compose, service, READ_FROM_KEY, NULL, address);
+    if (!property)
+        return source;
+    compose_variable(service, READ_FROM_KEY);
+    properties_value(&service->spring->properties, property, name);
+    return property->source;
+}
+
+/* Returns whether the app sets a ReadFrom. */
+static bool read_from_import(struct compose *compose, const struct compose_service *service,
+                             struct component_settings *settings, const char *address,
+                             bool has_topology)
+{
+    char name[PROPERTY_VALUE_BYTES];
+    const struct source_line source = read_from_find(compose, service, address, name);
+    if (!source.file)
+        return false;
+    const char *value = read_from_value(name);
+    if (!value || (!has_topology && strcmp(value, "upstream") != 0))
+        import_note(compose->import,
+                    TR("%s:%u: this ReadFrom is not simulated, so the model reads from the master "
+                       "instead of a replica.",
+                       "%s:%u: 이 ReadFrom은 시뮬레이션하지 않으므로 모델은 레플리카 대신 "
+                       "마스터에서 읽습니다."),
+                    import_short_path(compose->import, source.file), source.line);
+    if (!has_topology)
+        return true;
+    component_settings_try(settings, "lettuce.read-from", value ? value : "upstream");
+    import_fact(compose->import, "lettuce.read-from", NULL, source, "%s",
+                spring_feature(service, FEATURE_READ_FROM).file ? "ReadFrom" : READ_FROM_KEY);
+    return true;
+}
+
+/* Without a ReadFrom, Lettuce does not subscribe to the Sentinels. */
+static void sentinel_fix_record(struct compose *compose, const struct compose_service *service,
+                                const char *address)
+{
+    const struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE);
+    const bool is_before_boot_3_5 = service->spring->version != 0 && service->spring->version < 305;
+    import_fact(compose->import, FACT_FAILOVER_KEY, address,
+                factory.file ? factory : service->source, "%s",
+                factory.file || is_before_boot_3_5 ? "LettuceClientConfiguration.readFrom(UPSTREAM)"
+                                                   : READ_FROM_KEY ": upstream");
 }
 
 static void cluster_client_import(struct compose *compose, const struct compose_service *service,
@@ -185,9 +249,12 @@ void spring_client_import(struct compose *compose, const struct compose_service 
         return;
     }
     lettuce_import_keepalive(compose, service, settings);
-    if (has_topology)
-        (backend->cluster ? cluster_client_import
-                          : sentinel_client_import)(compose, service, settings, backend->address);
+    const bool has_read_from =
+        read_from_import(compose, service, settings, backend->address, has_topology);
+    if (has_topology && backend->cluster)
+        cluster_client_import(compose, service, settings, backend->address);
+    else if (has_topology && !has_read_from)
+        sentinel_fix_record(compose, service, backend->address);
 }
 
 /* With open-in-view, every call after the first query holds a connection, so their order matters.

@@ -71,6 +71,34 @@ void runtime_property_apply(struct compose *compose, const struct compose_servic
                 value);
 }
 
+/* Spring Session falls back to the web server's timeout. In both keys, a bare number is in seconds.
+ */
+static void session_timeout_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings)
+{
+    const char *names = "spring.session.timeout server.servlet.session.timeout "
+                        "server.reactive.session.timeout";
+    const struct property *property = NULL;
+    char name[64], value[PROPERTY_VALUE_BYTES], seconds[PROPERTY_VALUE_BYTES + 1];
+    while (!property && text_list_next(&names, name, sizeof name))
+        property = boot_setting_find(compose, service, name, "session_timeout", NULL);
+    if (!property)
+        return;
+    properties_value(&service->spring->properties, property, value);
+    if (value[strspn(value, "0123456789")] != 0) {
+        runtime_property_apply(compose, service, settings, property, "session_timeout", true);
+        return;
+    }
+    snprintf(seconds, sizeof seconds, "%ss", value);
+    if (!component_settings_try(settings, "session_timeout", seconds)) {
+        runtime_report_unusable(compose, property, value, "session_timeout", NULL);
+        return;
+    }
+    compose_variable(service, property->name);
+    import_fact(compose->import, "session_timeout", NULL, property->source, "%s: %s",
+                property->name, value);
+}
+
 /* PostgreSQL's driver takes these timeouts in seconds, and the others in milliseconds. */
 static void driver_timeout_import(struct compose *compose, const struct compose_service *service,
                                   struct component_settings *settings, const char *name,
@@ -323,6 +351,18 @@ static void spring_settings_import(struct compose *compose, const struct compose
             runtime_property_apply(compose, service, settings, property, parameter,
                                    spring_settings[i].is_duration);
     }
+    if (needs->has_cache && spring_feature(service, FEATURE_CACHE_HANDLER).file)
+        component_settings_try(settings, "cache_error_handler", "yes");
+    if (needs->has_cache && !variables_find(&settings->values, "cache_ttl"))
+        import_assume_setting(
+            compose->import, "cache_ttl",
+            TR("cache_ttl=0s: %s sets no spring.cache.redis.time-to-live, so its cached values "
+               "are assumed never to expire.",
+               "cache_ttl=0s: %s에 spring.cache.redis.time-to-live 설정이 없으므로 캐시가 만료되지 "
+               "않는다고 가정합니다."),
+            compose->import->component);
+    if (needs->has_sessions)
+        session_timeout_import(compose, service, settings);
     shutdown_default_apply(compose, service, settings);
     if (!is_reactive)
         stack_check_tomcat(compose, service);
@@ -337,10 +377,8 @@ static void spring_settings_import(struct compose *compose, const struct compose
 void runtime_settings_import(struct compose *compose, const struct compose_service *service,
                              struct component_settings *settings, const struct runtime_needs *needs)
 {
-    if (needs->has_cache) {
-        component_settings_try(settings, "cache_ttl", "30s");
+    if (needs->has_cache)
         component_settings_try(settings, "cold", "10%");
-    }
     if (service->spring)
         spring_settings_import(compose, service, settings, needs);
     else if (service->type == PART_SERVER && !service->is_worker && !service->background)

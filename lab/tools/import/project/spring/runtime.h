@@ -15,7 +15,7 @@
 
 struct runtime_needs {
     const struct compose_service *database; /* The first database that it calls, or NULL. */
-    bool has_cache;
+    bool has_cache, has_sessions;
 };
 
 void runtime_settings_import(struct compose *compose, const struct compose_service *service,

@@ -36,7 +36,7 @@ static struct example examples[] = {
       "replica-preferred\n  r: {image: redis}\n  s: {image: bitnami/redis-sentinel, environment: "
       "{REDIS_MASTER_HOST: r}}\n"},
      IMPORT,
-     "via=s|lettuce.read-from=upstream",
+     "via=s|lettuce.read-from=replica-preferred",
      0},
     {"cluster refresh",
      {"compose.yaml", "services:\n  app:\n    image: shop/app\n    ports: [80]\n    environment:\n "
