@@ -227,7 +227,8 @@ static void own_call_ended(struct world *world, uint32_t id, const struct call_r
     if (result->why != 0)
         work_back(world, id, job,
                   server_failure_status(world, id, result->why == REFUSED_TIMED_OUT ? 504 : 502));
-    else if (j->stage == STAGE_SESSION || j->stage == STAGE_SESSION_EXISTS)
+    else if (j->stage == STAGE_SESSION || j->stage == STAGE_SESSION_EXISTS ||
+             j->stage == STAGE_SESSION_RECHECK)
         work_back(world, id, job, sessions_status(world, id, j, &result->response));
     else
         work_back(world, id, job, 200);

@@ -56,7 +56,9 @@ enum job_stage {
     /* These save the session after the handler, in this order. */
     STAGE_SESSION_EXISTS,
     STAGE_SESSION_WRITE,
-    STAGE_SESSION_EXPIRE
+    STAGE_SESSION_EXPIRE,
+    STAGE_SESSION_RELOAD,
+    STAGE_SESSION_RECHECK
 };
 
 struct job;

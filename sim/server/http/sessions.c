@@ -9,8 +9,9 @@
  *
  * A session expires after `session_timeout` without a request. With Redis, a request sends the
  * commands of Spring Session 3.5's RedisSessionRepository, each in its own round trip: HGETALL
- * before the handler, and EXISTS, HMSET and PEXPIREAT after it. A new session needs only the last
- * two. So even a request that only reads its session fails while Redis refuses writes.
+ * before the handler, and EXISTS, HMSET and PEXPIREAT when the response is flushed. The filter then
+ * commits again, which finds nothing to write but costs HGETALL and EXISTS. So even a request that
+ * only reads its session fails while Redis refuses writes.
  */
 #include "sim/engine/component_log.h"
 #include "sim/engine/minmax.h"
@@ -152,21 +153,54 @@ uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job)
 
 /* --- Sessions in Redis ------------------------------------------------------------------------ */
 
-static void send_command(struct world *world, uint32_t id, uint32_t job, enum job_stage stage,
-                         enum resp_type type, uint64_t timeout_s, uint64_t time_ms)
+static void send_command(struct world *world, uint32_t id, uint32_t job, enum job_stage stage)
 {
+    static const enum resp_type commands[] = {[STAGE_SESSION] = RESP_SESSION_HGETALL,
+                                              [STAGE_SESSION_EXISTS] = RESP_SESSION_EXISTS,
+                                              [STAGE_SESSION_WRITE] = RESP_SESSION_HMSET,
+                                              [STAGE_SESSION_EXPIRE] = RESP_SESSION_PEXPIREAT,
+                                              [STAGE_SESSION_RELOAD] = RESP_SESSION_HGETALL,
+                                              [STAGE_SESSION_RECHECK] = RESP_SESSION_EXISTS};
     const struct job *j = job_at(world, server_of(world, id), job);
     const uint64_t user = (uint64_t)j->visitor.client << 32 | j->visitor.number;
     const uint64_t session = user * 0x9e3779b97f4a7c15u ^ j->login;
+    const uint64_t timeout_s = parameter_get(world, id, SERVER_SESSION_TIMEOUT) / SECOND_NS;
+    const bool creates = stage == STAGE_SESSION_WRITE && (j->flags & HTTP_FLAG_SESSION) != 0;
+    uint64_t time_ms = j->since_ns / MS_NS;
+    if (stage == STAGE_SESSION_EXPIRE)
+        time_ms += timeout_s * 1000;
+
     struct call_request request = {.target = server_target_index(POOL_SESSIONS),
-                                   .message =
-                                       resp_session_message(type, session, timeout_s, time_ms)};
+                                   .message = resp_session_message(
+                                       commands[stage], session, creates ? timeout_s : 0, time_ms)};
     job_call_start(world, id, job, stage, &request);
 }
 
 void sessions_load(struct world *world, uint32_t id, uint32_t job)
 {
-    send_command(world, id, job, STAGE_SESSION, RESP_SESSION_HGETALL, 0, 0);
+    send_command(world, id, job, STAGE_SESSION);
+}
+
+/* A new session has no cookie to look up yet, and a handler that has thrown flushes no response. */
+static enum job_stage next_save_stage(const struct job *job)
+{
+    const bool is_new = (job->flags & HTTP_FLAG_SESSION) != 0;
+    switch (job->stage) {
+    case STAGE_SESSION_EXISTS:
+        return STAGE_SESSION_WRITE;
+    case STAGE_SESSION_WRITE:
+        return STAGE_SESSION_EXPIRE;
+    case STAGE_SESSION_EXPIRE:
+        if (job->handler_status != 200)
+            return STAGE_NONE;
+        return is_new ? STAGE_SESSION_RECHECK : STAGE_SESSION_RELOAD;
+    case STAGE_SESSION_RELOAD:
+        return STAGE_SESSION_RECHECK;
+    case STAGE_SESSION_RECHECK:
+        return STAGE_NONE;
+    default:
+        return is_new ? STAGE_SESSION_WRITE : STAGE_SESSION_EXISTS;
+    }
 }
 
 /* Spring Session's filter saves the session even if the handler has failed. A failed login has no
@@ -174,30 +208,20 @@ void sessions_load(struct world *world, uint32_t id, uint32_t job)
 bool sessions_save(struct world *world, uint32_t id, uint32_t job, uint32_t *status)
 {
     struct job *j = job_at(world, server_of(world, id), job);
-    const bool is_new = (j->flags & HTTP_FLAG_SESSION) != 0;
     const bool is_saving = j->stage >= STAGE_SESSION_EXISTS;
     if (j->stage == STAGE_SESSION || !sessions_wanted(j) || j->login == 0 ||
-        (*status != 200 && (is_saving || is_new)))
+        (*status != 200 && (is_saving || (j->flags & HTTP_FLAG_SESSION) != 0)))
         return false;
     if (!is_saving)
         j->handler_status = (uint16_t)*status;
-    /* The store may also have been removed by `set` while the session was being saved. */
-    if (j->stage == STAGE_SESSION_EXPIRE ||
-        server_target(world, id, POOL_SESSIONS)->settings.name[0] == 0) {
+
+    const enum job_stage stage = next_save_stage(j);
+    const bool uses_redis = server_target(world, id, POOL_SESSIONS)->settings.name[0] != 0;
+    if (stage == STAGE_NONE || !uses_redis) {
         *status = j->handler_status;
         return false;
     }
-
-    const uint64_t timeout_s = parameter_get(world, id, SERVER_SESSION_TIMEOUT) / SECOND_NS;
-    const uint64_t accessed_ms = j->since_ns / MS_NS;
-    if (j->stage == STAGE_SESSION_WRITE)
-        send_command(world, id, job, STAGE_SESSION_EXPIRE, RESP_SESSION_PEXPIREAT, 0,
-                     accessed_ms + timeout_s * 1000);
-    else if (is_new || j->stage == STAGE_SESSION_EXISTS)
-        send_command(world, id, job, STAGE_SESSION_WRITE, RESP_SESSION_HMSET,
-                     is_new ? timeout_s : 0, accessed_ms);
-    else
-        send_command(world, id, job, STAGE_SESSION_EXISTS, RESP_SESSION_EXISTS, 0, 0);
+    send_command(world, id, job, stage);
     return true;
 }
 
