@@ -188,7 +188,7 @@ class Review(unittest.TestCase):
         path = self.project / "outage.lab"
         self.outage("review", "--init")
         template = path.read_text()
-        for expected in ("app service=1ms", "rate=200/s", "cores=2", "calls_timeout=", "breaker=yes"):
+        for expected in ("app service=1ms", "rate=200/s", "cores=2", "cache_timeout=", "breaker=yes"):
             self.assertIn(expected, template)
         self.assertNotIn("canary", template)
         edited = template.replace("# set ", "set ").replace("=1ms", "=20ms").replace("=200/s", "=20/s")

@@ -258,6 +258,8 @@ SPRING_PROPERTIES = """spring.datasource.url=jdbc:mysql://db/a?socketTimeout=100
 spring.kafka.bootstrap-servers=kafka:9092
 spring.kafka.producer.properties.max.block.ms=100
 spring.lifecycle.timeout-per-shutdown-phase=5s
+spring.session.timeout=600
+spring.cache.redis.time-to-live=10m
 server.tomcat.threads.max=50
 server.tomcat.max-connections=500
 server.tomcat.accept-count=5

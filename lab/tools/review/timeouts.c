@@ -57,6 +57,14 @@ struct caller_change {
     const char *settings; /* Any further settings, or NULL. */
 };
 
+/* With open-in-view, a request holds its database connection while the cache's SET times out, so
+ * a CacheErrorHandler alone leaves the pool exhausted. */
+static bool fills_cache_in_view(const struct world *world, uint32_t caller)
+{
+    return parameter_text(world, caller, SERVER_CACHE)[0] != 0 &&
+           parameter_get(world, caller, SERVER_OPEN_IN_VIEW) != 0;
+}
+
 /* Tries a change in every server that calls the component. */
 static void callers_try(const struct planner *planner, struct fix_description description,
                         struct caller_change change)
@@ -79,6 +87,8 @@ static void callers_try(const struct planner *planner, struct fix_description de
             timeout_add(planner, id, change.timeout_ns, &text);
         if (change.optional && is_cache)
             text_add(&text, " cache_error_handler=yes");
+        if (change.optional && is_cache && fills_cache_in_view(world, id))
+            text_add(&text, " open-in-view=no");
         if (change.optional && is_called)
             text_printf(&text, " calls_optional=%s", change.optional);
         if (change.settings)
@@ -148,11 +158,16 @@ static void timeout_fixes_plan(const struct planner *planner, uint32_t caller, c
     callers_try(planner, description, change);
     if (!is_cache && planner->origin->harm == HARM_LONG_WAIT)
         return;
-    text_printf(&TEXT(combined), TR("%s, and %s", "%s, 그리고 %s"), description.change, addition);
-    text_printf(&TEXT(precondition), "%s%s", description.precondition,
+    const bool ends_view = is_cache && fills_cache_in_view(planner->world, caller);
+    text_printf(&TEXT(combined), TR("%s%s, and %s", "%s%s, 그리고 %s"), description.change,
+                ends_view ? ", spring.jpa.open-in-view: false" : "", addition);
+    text_printf(&TEXT(precondition), "%s%s%s", description.precondition,
                 is_cache ? TR(" The database can carry the load without the cache.",
                               " DB가 캐시 없이도 부하를 감당해야 합니다.")
-                         : "");
+                         : "",
+                ends_view ? TR(" No code loads lazily outside a transaction.",
+                               " 트랜잭션 밖에서 지연 로딩하는 코드가 없어야 합니다.")
+                          : "");
     text_printf(&TEXT(risk), "%s %s", description.risk,
                 is_cache ? TR("An ignored eviction leaves a stale entry until its TTL.",
                               "캐시 삭제 실패를 무시하면 TTL까지 오래된 값이 남습니다.")
