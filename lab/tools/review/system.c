@@ -150,7 +150,8 @@ static void summary_write(const struct review *review, uint32_t id,
         text_add(out, TR("a simulated consumer", "시뮬레이션용 컨슈머"));
 }
 
-/* A config or discovery server is not on the path of any request. */
+/* A config or discovery server is not on the path of any request, whereas a cache or a session
+ * store is, even if the app also needs it to start. */
 static bool is_for_startup(const struct review *review, uint32_t caller, uint32_t target)
 {
     const struct world *world = review->search->world;
@@ -160,6 +161,9 @@ static bool is_for_startup(const struct review *review, uint32_t caller, uint32_
                             : "";
     while (text_list_next(&names, name, sizeof name)) {
         uint32_t named_id = component_find(world, name);
+        if (list_has(parameter_text(world, caller, SERVER_CACHE), name) ||
+            list_has(parameter_text(world, caller, SERVER_SESSIONS), name))
+            continue;
         if (named_id == target ||
             (named_id && is_hidden(review, named_id) && review_calls(review, named_id, target)))
             return true;
