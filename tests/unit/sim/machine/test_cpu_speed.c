@@ -87,6 +87,7 @@ static void the_cpu_metric_follows_a_change(void **state)
     plain_close(world);
 }
 
+/* A command takes 1.2 µs at full speed. */
 static void commandstats_keep_the_time_of_each_speed(void **state)
 {
     (void)state;
@@ -101,8 +102,8 @@ static void commandstats_keep_the_time_of_each_speed(void **state)
     for (unsigned i = 0; i < 10; i++)
         assert_app_reply(world, 1, "GET a", "$-1\r\n");
     const char *stats = ask(world, "INFO commandstats");
-    assert_int_equal(number_after(stats, "cmdstat_set:calls=200,usec="), 100 * 2 + 100 * 10);
-    assert_int_equal(number_after(stats, "cmdstat_get:calls=20,usec="), 10 * 2 + 10 * 10);
+    assert_int_equal(number_after(stats, "cmdstat_set:calls=200,usec="), 100 * (2 + 10) * 12 / 10);
+    assert_int_equal(number_after(stats, "cmdstat_get:calls=20,usec="), 10 * (2 + 10) * 12 / 10);
     plain_close(world);
 }
 
@@ -116,7 +117,7 @@ static void slowlog_reports_the_time_at_the_current_speed(void **state)
     set_cpu_speed(world, "redis-1", 5);
     write_some(world, "second", "100", 5, "op=set");
     assert_app_reply(world, 1, "GET a", "$-1\r\n");
-    assert_non_null(strstr(app_request(world, 1, "SLOWLOG GET 1"), ":20\r\n*2\r\n$3\r\nGET\r\n"));
+    assert_non_null(strstr(app_request(world, 1, "SLOWLOG GET 1"), ":24\r\n*2\r\n$3\r\nGET\r\n"));
     assert_app_reply(world, 1, "SLOWLOG LEN", ":7\r\n");
     plain_close(world);
 }

@@ -14,6 +14,8 @@
 #define REDIS_APP     CONFIG_YML, REDIS, MAIN, WEB("RedisTemplate t;")
 #define LETTUCE_7     "so_keepalive=yes tcp_keepidle=13s tcp_keepintvl=13s tcp_keepcnt=3"
 
+#define SQL_APP(settings)                                                                          \
+    CONFIG_YML, "spring.datasource.url: jdbc:mysql://db/a\n" settings, MAIN, WEB("JdbcTemplate j;")
 #define LISTENER(retry)                                                                            \
     CONFIG_YML,                                                                                    \
         "spring.datasource.url: jdbc:mysql://db/a\nspring.rabbitmq.host: q\n"                      \
@@ -68,6 +70,21 @@ static struct example examples[] = {
       "<artifactId>spring-boot-dependencies</artifactId>\n<version>${boot.release}</version>\n"},
      IMPORT,
      LETTUCE_7,
+     0},
+    {"HikariCP has no keepalive before 3.5",
+     {SQL_APP(""), "build.gradle", BOOT("3.4.5")},
+     IMPORT,
+     "keepaliveTime=0",
+     0},
+    {"an older app's own keepalive-time applies",
+     {SQL_APP("spring.datasource.hikari.keepalive-time: 45000\n"), "build.gradle", BOOT("3.4.5")},
+     IMPORT,
+     "keepaliveTime=45|!keepaliveTime=0",
+     0},
+    {"3.5 keeps HikariCP's default keepalive",
+     {SQL_APP(""), "build.gradle", BOOT("3.5.0")},
+     IMPORT,
+     "add mysql|!keepaliveTime",
      0},
     {"4.0 has no keepalive",
      {REDIS_APP, "build.gradle", BOOT("4.0.3")},
