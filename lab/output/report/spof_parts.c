@@ -133,11 +133,14 @@ static void reach_add(struct reach *reach, uint32_t id, enum spof_use use)
     reach->use[id] = (uint8_t)use;
 }
 
+/* Requests use a cache or a session store, even if the server also needs it to start. */
 static bool asks_at_start(const struct world *world, uint32_t id, uint32_t part)
 {
+    const char *name = component_at(world, part)->name;
     return component_at(world, id)->kind == KIND_SERVER &&
-           word_listed(component_at(world, part)->name,
-                       parameter_text(world, id, SERVER_CALLS_AT_START));
+           word_listed(name, parameter_text(world, id, SERVER_CALLS_AT_START)) &&
+           !word_listed(name, parameter_text(world, id, SERVER_CACHE)) &&
+           !word_listed(name, parameter_text(world, id, SERVER_SESSIONS));
 }
 
 /* All that the waiting ones need, and their machines. */
