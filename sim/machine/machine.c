@@ -435,11 +435,11 @@ static const struct parameter parameters[] = {
                                      "나가는 커넥션에 사용하는 임시 포트 범위"},
     [MACHINE_SOMAXCONN] = {"somaxconn", UNIT_COUNT, 0, 65535, "4096", NULL, true,
                            "Upper limit on the listen backlog", "listen 백로그의 상한"},
-    [MACHINE_TCP_RMEM] = {"tcp_rmem", UNIT_SIZE, 4096, 1 << 30, "8MiB", NULL, true,
+    [MACHINE_TCP_RMEM] = {"tcp_rmem", UNIT_SIZE, 4096, 1 << 30, "3MiB", NULL, true,
                           "Maximum receive window (128 KiB while the program is not reading). "
-                          "Linux uses 3MiB, half of the third value of net.ipv4.tcp_rmem",
+                          "It is half of the third value of net.ipv4.tcp_rmem",
                           "최대 수신 윈도. 프로그램이 읽지 않는 동안에는 128 KiB로 제한됩니다. "
-                          "Linux의 기본값은 net.ipv4.tcp_rmem 세 번째 값의 절반인 3MiB입니다"},
+                          "net.ipv4.tcp_rmem 세 번째 값의 절반에 해당합니다"},
     [MACHINE_TCP_WMEM] = {"tcp_wmem", UNIT_SIZE, 4096, 1 << 30, "4MiB", NULL, true,
                           "Maximum size of a socket's send buffer", "소켓 송신 버퍼의 최대 크기"},
     [MACHINE_FLUSH] =

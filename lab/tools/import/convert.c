@@ -31,20 +31,6 @@ static void append_format_names(struct text *text)
         text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
 }
 
-/* Sets Linux's receive window on each host, because the lab's default is larger. */
-static void write_receive_windows(const char *world, FILE *to)
-{
-    bool first = true;
-    for (const char *line = world; line; line = strchr(line, '\n')) {
-        line += *line == '\n';
-        if (strncmp(line, "machine ", 8) != 0)
-            continue;
-        fprintf(to, "set %.*s tcp_rmem=3MiB%s\n", (int)strcspn(line + 8, " \n"), line + 8,
-                first ? "    # Linux 6.1" : "");
-        first = false;
-    }
-}
-
 static void write_remarks(const struct import *import, enum remark_type type, FILE *to)
 {
     const struct remarks *remarks = &import->facts.remarks[type];
@@ -73,7 +59,6 @@ static char *compose_world(struct import *import, const char *world)
                "# %s 파일에서 가져옴 (outage import)\n"),
             make_printable(file));
     fputs(world, to);
-    write_receive_windows(world, to);
     server_defaults_assume(import);
     assumptions_write(&import->facts, to, language);
     for (uint32_t i = 0; i < import->facts.notes.count; i++)

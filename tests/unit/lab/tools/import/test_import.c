@@ -27,15 +27,6 @@ static void only_what_differs_is_written(void **unused)
     assert_null(strstr(output, "#     4"));
 }
 
-/* Worlds that were written for the lab keep its 8 MiB. */
-static void machines_get_the_receive_window_of_linux(void **unused)
-{
-    (void)unused;
-    assert_int_equal(import("appendonly yes", "--with-client"), 0);
-    assert_line("set redis-1 tcp_rmem=3MiB    # Linux 6.1");
-    assert_line("set app-1 tcp_rmem=3MiB");
-}
-
 static void the_names_are_the_readers(void **unused)
 {
     (void)unused;
@@ -317,7 +308,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_what_differs_is_written),
-        cmocka_unit_test(machines_get_the_receive_window_of_linux),
         cmocka_unit_test(the_names_are_the_readers),
         cmocka_unit_test(the_lines_of_save_add_up),
         cmocka_unit_test(the_last_line_of_a_name_counts),
