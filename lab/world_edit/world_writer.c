@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "lab/world_edit/plan.h"
+#include "lab/world_edit/runtime_settings.h"
 #include "lab/base/files/grow.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/script.h"
@@ -358,13 +359,46 @@ static void merge_chain(struct world_writer *writer, const struct command *line)
             merge_command(writer, &command);
 }
 
+static bool is_setting_scheduled(const struct world_writer *writer, const char *name,
+                                 const char *key)
+{
+    for (uint32_t i = 0; i < writer->count; i++) {
+        const struct command *command = &writer->entries[i].command;
+        if (!writer->entries[i].kind && mentions(command, name) && mentions(command, key))
+            return true;
+    }
+    return false;
+}
+
+/* A setting that the file schedules is left alone, because it must change at its time. */
+static void merge_runtime_settings(struct world_writer *writer, struct entry *entry,
+                                   const struct world *world, bool is_rewound)
+{
+    char name[NAME_BYTES];
+    text_add(&TEXT(name), command_word(&entry->command, entry->name_index));
+    const struct runtime_component component = {world, component_find(world, name), &entry->command,
+                                                entry->first_pair, is_rewound};
+    if (!component.id || component_kind(world, component.id) != entry->kind)
+        return;
+
+    struct command pairs = {0};
+    for (unsigned i = 0; i < entry->kind->parameter_count; i++) {
+        char pair[COMMAND_BYTES];
+        if (runtime_setting_append(&TEXT(pair), &component, i) && !is_reference_pair(entry, pair) &&
+            !is_setting_scheduled(writer, name, entry->kind->parameters[i].name))
+            push_word(&pairs, pair);
+    }
+    if (pairs.count)
+        merge_pairs(entry, &pairs);
+}
+
 static void merge_session(struct world_writer *writer, struct session *session, uint32_t variant,
                           bool include_typed)
 {
     const char *name = session_variant(session, variant)->name;
     struct command command;
     struct input_history typed;
-    bool building;
+    bool building, was_administered = false;
     for (uint32_t i = 0; session_file_line(session, variant, i, &command, &building); i++)
         if (building && command_verb_is(&command, "at,after,every,ramp,tell"))
             merge_command(writer, &command);
@@ -373,11 +407,19 @@ static void merge_session(struct world_writer *writer, struct session *session, 
     input_history_collect(&typed, session);
     for (uint32_t i = 0; i < typed.count; i++) {
         const struct input_history_line *line = &typed.lines[i];
-        if (!line->is_app_setup && input_history_applies_to(line, name) &&
-            (include_typed || line->is_replayed))
-            merge_chain(writer, &line->command);
+        if (line->is_app_setup || !input_history_applies_to(line, name) ||
+            !(include_typed || line->is_replayed))
+            continue;
+        merge_chain(writer, &line->command);
+        was_administered |= include_typed && command_effect(&line->command) == EFFECT_ADMIN;
     }
     input_history_release(&typed);
+
+    for (uint32_t i = 0; was_administered && i < writer->count; i++)
+        if (writer->entries[i].name_index && !writer->entries[i].removed)
+            merge_runtime_settings(writer, &writer->entries[i],
+                                   session_variant(session, variant)->world,
+                                   session_behind(session));
 }
 
 /* Returns the world text and frees the entries. `session` may be NULL. */

@@ -1,6 +1,7 @@
 /*
  * Writes a session's components and settings as a readable world file, with one line per component
- * that includes all later changes. Faults, failovers and the clock are not included.
+ * that includes all later changes, also those of admin commands such as CONFIG SET. Faults,
+ * failovers and the clock are not included.
  */
 #ifndef LAB_WORLD_EDIT_WORLD_WRITER_H
 #define LAB_WORLD_EDIT_WORLD_WRITER_H

@@ -211,11 +211,11 @@ void building_undo(struct model *model)
 
 /* --- Starting over ---------------------------------------------------------------------------- */
 
-static bool history_has_build_command(const struct input_history *history)
+static bool history_has_effect(const struct input_history *history, enum verb_effect effect)
 {
     for (uint32_t i = 0; i < history->count; i++)
         if (!history->lines[i].is_replayed && !history->lines[i].is_app_setup &&
-            command_has_build_effect(&history->lines[i].command))
+            command_effect(&history->lines[i].command) == effect)
             return true;
     return false;
 }
@@ -226,7 +226,7 @@ void building_start_over(struct model *model)
     char variant[32], selected[NAME_BYTES];
     if (!model->guide)
         input_history_collect(&history, model->session);
-    bool was_edited = history_has_build_command(&history);
+    bool was_edited = history_has_effect(&history, EFFECT_BUILD);
     char *script_body =
         was_edited ? world_writer_write(model->session, twins_focus(model), true) : NULL;
     if (was_edited)
@@ -292,7 +292,9 @@ bool building_is_unsaved(struct model *model)
     if (!model->session || model->guide)
         return false;
     input_history_collect(&history, model->session);
-    bool may_differ = building_of(model)->saved_script || history_has_build_command(&history);
+    bool may_differ = building_of(model)->saved_script ||
+                      history_has_effect(&history, EFFECT_BUILD) ||
+                      history_has_effect(&history, EFFECT_ADMIN);
     input_history_release(&history);
     char *script_body =
         may_differ ? world_writer_write(model->session, twins_focus(model), true) : NULL;

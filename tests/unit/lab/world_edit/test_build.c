@@ -466,6 +466,37 @@ static void a_generated_client_stays_once_the_user_has_adopted_it(void **state)
     }
 }
 
+static void the_file_keeps_the_settings_of_admin_commands(void **state)
+{
+    (void)state;
+    struct session *session = open_built_session(
+        "machine a\nmachine b\nadd store x on a maxmemory=1gb\nadd store y on b replicaof=x\n"
+        "add sentinel s on b watch=x\nadd mysql my on a\nadd postgres pg on b\n"
+        "add mariadb maria on b\nadd pgbouncer pool on b to=pg\nat 1s set y maxclients=50\n");
+    char *before = world_writer_write(session, 0, true);
+    type(session, "run 2s");
+    type(session, "tell x CONFIG SET maxmemory much");
+    type(session, "tell y REPLICAOF NO ONE");
+    char *after = world_writer_write(session, 0, true);
+    assert_string_equal(after, before);
+    free(before);
+    free(after);
+
+    type(session, "tell y CONFIG SET maxmemory 5mb");
+    type(session, "kill y");
+    type(session, "start y");
+    type(session, "tell x CONFIG SET maxmemory 64mb save \"\" appendonly yes");
+    type(session, "tell my SET GLOBAL max_connections = 20");
+    session = save_and_reopen(session);
+    const struct world *world = world_of(session);
+    assert_int_equal(parameter_by_name(world, component_find(world, "x"), "maxmemory"), 64 << 20);
+    assert_int_equal(parameter_by_name(world, component_find(world, "x"), "appendonly"), 1);
+    assert_string_equal(parameter_text_by_name(world, component_find(world, "x"), "save"), "");
+    assert_int_equal(parameter_by_name(world, component_find(world, "y"), "maxmemory"), 0);
+    assert_int_equal(parameter_by_name(world, component_find(world, "my"), "max_connections"), 20);
+    session_close(session);
+}
+
 static void a_plan_records_its_changes(void **state)
 {
     (void)state;
@@ -490,6 +521,7 @@ int main(void)
         cmocka_unit_test(each_addition_works_immediately),
         cmocka_unit_test(a_server_replaces_only_the_client_that_the_editor_generated),
         cmocka_unit_test(a_generated_client_stays_once_the_user_has_adopted_it),
+        cmocka_unit_test(the_file_keeps_the_settings_of_admin_commands),
         cmocka_unit_test(a_plan_records_its_changes),
         cmocka_unit_test(a_second_server_takes_its_share),
         cmocka_unit_test(web_queue_worker_and_database_connect_in_any_order),
