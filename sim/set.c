@@ -4,6 +4,7 @@
 #include "sim/engine/need.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/tools.h"
+#include "sim/kubernetes/fleet_metrics.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
 #include "sim/net/sql.h"
@@ -163,6 +164,7 @@ bool act_remove(struct world *world, const struct command *command, struct text 
     if (component_at(world, id)->kind == KIND_MACHINE)
         machine_unlink(world, id);
     trace(world, id, TRACE_REMOVED, 0, 0);
+    fleet_retain_counters(world, id);
     component_remove(world, id);
     return true;
 }

@@ -74,7 +74,8 @@ struct fleet {
     struct vector pods; /* struct pod; index 0 belongs to the first server */
     struct version current, previous;
     uint64_t settings[FLEET_SETTINGS];
-    uint64_t machine_ns; /* machine time of terminated pods */
+    uint64_t machine_ns;   /* machine time of terminated pods */
+    ref retained_counters; /* int64_t by metric: the totals of removed instances, or 0 */
     event_id timer;
     uint32_t first, index; /* `index` is its index in world->fleets. */
     uint32_t last_version;

@@ -9,6 +9,7 @@
 
 #include "sim/engine/ready.h"
 #include "sim/kubernetes/fleet.h"
+#include "sim/kubernetes/fleet_metrics.h"
 #include "sim/net/link.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_tell.h"
@@ -213,6 +214,7 @@ static void set_pod_registered(struct fleet *fleet, struct pod *pod, bool is_reg
 static void remove_pod_component(struct world *world, uint32_t id)
 {
     trace(world, id, TRACE_REMOVED, 0, 0);
+    fleet_retain_counters(world, id);
     component_remove(world, id);
 }
 

@@ -9,6 +9,7 @@
 #include "lab/session/language/language.h"
 #include "sim/warnings/warnings.h"
 #include "sim/engine/controls.h"
+#include "sim/kubernetes/fleet_metrics.h"
 
 #define FULL_BYTES (NAME_BYTES + 64)
 
@@ -28,7 +29,7 @@ static void part_metrics(struct json *json, struct world *world, uint32_t id)
     struct text full = TEXT(name);
     struct value value;
     for (unsigned i = 0; i < component_metric_count(world, id); i++) {
-        bool known = metric_observe(world, id, i, &value);
+        bool known = fleet_read_metric(world, id, i, metric_observe, &value);
         /* Scripts index the keys of earlier versions, so an unmeasurable metric keeps its key. */
         if (!known && !metric_read(world, id, i, &value))
             continue;

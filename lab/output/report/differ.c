@@ -11,6 +11,7 @@
 #include "lab/output/report/report.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/text_table.h"
+#include "sim/kubernetes/fleet_metrics.h"
 #include "sim/route/definition.h"
 
 /* Who is told, and how many it were. */
@@ -65,8 +66,8 @@ static void part_metrics(struct telling *telling, struct world *const worlds[2],
                               ? (int)i
                               : component_metric_find(worlds[w], ids[w], metric);
                 difference.known[w] =
-                    rows[w] >= 0 &&
-                    metric_observe(worlds[w], ids[w], (unsigned)rows[w], &difference.value[w]);
+                    rows[w] >= 0 && fleet_read_metric(worlds[w], ids[w], (unsigned)rows[w],
+                                                      metric_observe, &difference.value[w]);
             }
             bool is_hidden = telling->session && session_hidden(telling->session, difference.name);
             if (!is_hidden && !(there && rows[0] >= 0) && !same(&difference))
