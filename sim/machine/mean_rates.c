@@ -32,10 +32,17 @@ bool machine_written_per_hour(const struct world *world, uint32_t machine, uint6
                                  bytes);
 }
 
+bool machine_extrapolate_month(const struct world *world, uint32_t machine, uint64_t since_mark,
+                               uint64_t *total)
+{
+    return mean_rate_extrapolate(since_mark,
+                                 world->now_ns - machine_at(world, machine)->mark.time_ns,
+                                 MEAN_RATE_MONTH_SECONDS, total);
+}
+
 bool machine_received_per_month(const struct world *world, uint32_t machine, uint64_t *bytes)
 {
     const struct machine_state *state = machine_at(world, machine);
-    return mean_rate_extrapolate(state->card.traffic[NETWORK_CARD_IN].bytes - state->mark.received,
-                                 world->now_ns - state->mark.time_ns, MEAN_RATE_MONTH_SECONDS,
-                                 bytes);
+    return machine_extrapolate_month(
+        world, machine, state->card.traffic[NETWORK_CARD_IN].bytes - state->mark.received, bytes);
 }

@@ -3,6 +3,7 @@
  */
 #include "sim/net/link.h"
 
+#include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/quic/quic.h"
 #include "sim/net/way.h"
@@ -212,6 +213,22 @@ bool link_read(const struct world *world, uint32_t a, uint32_t b, unsigned metri
     if (metric == READ_CONFIGURED_LOSS)
         value->number /= 2;
     return true;
+}
+
+void link_mark_all(struct world *world)
+{
+    for (uint32_t way = 1; way < world->links.count; way++)
+        way_at(world, way)->bytes_at_mark = way_at(world, way)->bytes;
+}
+
+uint64_t link_sent_per_month(const struct world *world, uint32_t from, uint32_t to)
+{
+    const uint32_t way = way_find(world, from, to);
+    uint64_t bytes = 0;
+    if (way != 0)
+        machine_extrapolate_month(
+            world, from, way_at(world, way)->bytes - way_at(world, way)->bytes_at_mark, &bytes);
+    return bytes;
 }
 
 const struct kind network_kind = {

@@ -26,6 +26,12 @@ uint32_t link_find(const struct world *world, uint32_t a, uint32_t b);
 bool link_read(const struct world *world, uint32_t a, uint32_t b, unsigned metric,
                struct value *value);
 
+/* Restarts the mean of link_sent_per_month for all pairs of machines. */
+void link_mark_all(struct world *world);
+/* Extrapolates what one machine has sent to another since the last mark. It is 0 until time has
+ * passed. */
+uint64_t link_sent_per_month(const struct world *world, uint32_t from, uint32_t to);
+
 /* The link that a command changes: made from the defaults when there was none (a `set a~b`, a
  * `cut`). */
 uint32_t link_need(struct world *world, uint32_t a, uint32_t b);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
+#include "sim/net/link.h"
 #include "sim/pricing.h"
 
 const struct price *price_of(const struct prices *prices, uint64_t cores, uint64_t ram_bytes)
@@ -87,6 +88,50 @@ static bool cost_count_traffic(const struct world *world, uint64_t *bytes)
     return true;
 }
 
+/* The monthly traffic of all hosts of one size, which share their allowances. */
+struct transfer_pool {
+    uint64_t allowance_bytes, used_bytes, to_clients_bytes;
+};
+
+static void transfer_pool_add_host(struct transfer_pool *pool, const struct prices *prices,
+                                   const struct world *world, uint32_t host)
+{
+    for (uint32_t peer = 0; (peer = component_next(world, peer, KIND_MACHINE)) != 0;) {
+        if (peer == host)
+            continue;
+        const uint64_t sent_bytes = link_sent_per_month(world, host, peer);
+        pool->used_bytes += sent_bytes + link_sent_per_month(world, peer, host);
+        if (sent_bytes != 0 && cost_of_machine(prices, world, peer).is_client_host)
+            pool->to_clients_bytes += sent_bytes;
+    }
+}
+
+/* Traffic in both directions uses up an allowance. Only what the clients receive in the rest of the
+ * month is billed. */
+static uint64_t cost_count_billed_traffic(const struct prices *prices, const struct world *world)
+{
+    struct transfer_pool pools[PRICES_MOST + 1] = {0}; /* The last is for hosts without a price. */
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
+        const struct machine_cost host = cost_of_machine(prices, world, id);
+        if (host.is_client_host)
+            continue;
+        struct transfer_pool *pool = &pools[PRICES_MOST];
+        if (host.price) {
+            pool = &pools[host.price - prices->rows];
+            pool->allowance_bytes += host.price->transfer_bytes;
+        }
+        transfer_pool_add_host(pool, prices, world, id);
+    }
+
+    double billed_bytes = 0;
+    for (const struct transfer_pool *pool = pools; pool <= &pools[PRICES_MOST]; pool++)
+        if (pool->used_bytes > pool->allowance_bytes)
+            billed_bytes += (double)pool->to_clients_bytes *
+                            (double)(pool->used_bytes - pool->allowance_bytes) /
+                            (double)pool->used_bytes;
+    return (uint64_t)billed_bytes;
+}
+
 /* A run measures too little traffic for cents to mean anything, so this rounds to dollars. */
 static bool cost_of_traffic_in_cents(const struct world *world, uint64_t *cents)
 {
@@ -95,7 +140,8 @@ static bool cost_of_traffic_in_cents(const struct world *world, uint64_t *cents)
     if (prices->count == 0 || !prices->has_traffic_price || !cost_count_traffic(world, &bytes))
         return false;
 
-    const uint64_t gigabytes = bytes / 1000000000, millicents_per_dollar = 100000;
+    const uint64_t gigabytes = cost_count_billed_traffic(prices, world) / 1000000000,
+                   millicents_per_dollar = 100000;
     uint64_t millicents;
     if (__builtin_mul_overflow(gigabytes, prices->traffic_cents_per_tb, &millicents))
         return false;

@@ -2,7 +2,7 @@
  * Gives the monthly cost of machines from one price table, briefs/prices.lab:
  *
  *     # Source: Amazon Lightsail, list of 2026-09-17
- *     price cores=2 ram=1GiB 7 USD 10,000 KRW
+ *     price cores=2 ram=1GiB transfer=2TB 7 USD 10,000 KRW
  *     traffic 90 USD per TB
  *
  * The first table found is used, in this order: the file $OUTAGE_PRICES; prices.lab in
@@ -23,6 +23,7 @@ struct money {
 struct price {
     uint64_t cores, ram_bytes;
     struct money monthly;
+    uint64_t transfer_bytes; /* The monthly traffic that the price includes, in both directions. */
 };
 
 struct prices {

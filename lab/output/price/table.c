@@ -83,14 +83,15 @@ static bool record_price_parse_error(struct prices *prices, const struct command
 
 /* --- Parsing a row ---------------------------------------------------------------------------- */
 
-enum price_field { CORES, RAM, USD, KRW, PRICE_FIELDS };
-static const char *const price_field_names[PRICE_FIELDS] = {"cores=", "ram=", "USD", "KRW"};
+enum price_field { CORES, RAM, TRANSFER, USD, KRW, PRICE_FIELDS };
+static const char *const price_field_names[PRICE_FIELDS] = {"cores=", "ram=", "transfer=", "USD",
+                                                            "KRW"};
 
 /* Returns the field that starts at this word, such as cores=2 or 7 USD, or PRICE_FIELDS if there
  * is none. */
 static enum price_field price_field_at(const struct command *line, unsigned word_index)
 {
-    for (enum price_field price_field = CORES; price_field <= RAM; price_field++)
+    for (enum price_field price_field = CORES; price_field <= TRANSFER; price_field++)
         if (strncmp(command_word(line, word_index), price_field_names[price_field],
                     strlen(price_field_names[price_field])) == 0)
             return price_field;
@@ -142,12 +143,13 @@ static bool row_read(struct prices *prices, const struct command *line)
         word_index += price_field >= USD ? 2 : 1;
     }
     for (unsigned price_field = 0; price_field < PRICE_FIELDS; price_field++)
-        if (!is_set[price_field])
+        if (!is_set[price_field] && price_field != TRANSFER)
             return record_price_error(prices, line, 0, MISSING_FIELD,
                                       price_field_names[price_field]);
     if (prices->count == PRICES_MOST)
         return record_price_error(prices, line, 0, TOO_MANY, "");
-    struct price row = {numbers[CORES], numbers[RAM], {numbers[KRW], numbers[USD]}};
+    struct price row = {
+        numbers[CORES], numbers[RAM], {numbers[KRW], numbers[USD]}, numbers[TRANSFER]};
     uint32_t at = prices->count++;
     for (; at && costs_less(row.monthly, prices->rows[at - 1].monthly); at--)
         prices->rows[at] = prices->rows[at - 1];

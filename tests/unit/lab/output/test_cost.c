@@ -108,6 +108,38 @@ static void the_report_names_each_machine_and_the_source(void **state)
     place_remove(&location);
 }
 
+/* The server sends 930 GB a month and receives 1,410 GB, so 1 TB lasts for 43% of the month. */
+static void only_the_traffic_beyond_the_allowance_is_billed(void **state)
+{
+    static const char *const cases[][3] = {
+        {"6TB", "", "== $0"},
+        {"1TB", "", "~= $48 within 5%"},
+        {"1TB", "machine spare cores=4 ram=16GiB\n", "~= $12 within 10%"},
+        {"1TB", "machine small ram=1GiB\n", "~= $48 within 5%"}};
+    char text[512];
+    struct where location = place_make();
+    (void)state;
+    assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        text_printf(&TEXT(text),
+                    "price cores=2 ram=1GiB transfer=9TB 7 USD 9 KRW\n"
+                    "price cores=4 ram=16GiB transfer=%s 84 USD 99 KRW\n",
+                    cases[i][0]);
+        write_test_file(&location, "prices.lab", text);
+        text_printf(&TEXT(text),
+                    "machine web-1 cores=4 ram=16GiB\nmachine phones\n%s"
+                    "add server web on web-1 stack=tomcat\n"
+                    "add client riders on phones to=web op=location mode=poll interval=1s "
+                    "connections=1000\nrun 3s\nmark warm\nrun 2s\nexpect world.traffic_cost %s\n",
+                    cases[i][1], cases[i][2]);
+        write_test_file(&location, "w.lab", text);
+        if (place_outage(&location, "run w.lab --lang en", said, sizeof said) != 0)
+            fail_msg("%s", said);
+    }
+    unsetenv("OUTAGE_BRIEFS");
+    place_remove(&location);
+}
+
 /* Each of 1,000 polls a second gets 359 B with TCP and IP, which is 930 GB in 30 days. */
 static void only_the_traffic_to_clients_since_the_mark_is_billed(void **state)
 {
@@ -123,9 +155,6 @@ static void only_the_traffic_to_clients_since_the_mark_is_billed(void **state)
                     "expect world.cost == $84\nexpect world.traffic_cost == $84\n"
                     "expect world.total_cost == $168\n"
                     "expect web.cpu > 200%\nexpect web.cpu < 267%\n");
-    if (place_outage(&location, "run w.lab --lang en", said, sizeof said) != 0)
-        fail_msg("%s", said);
-
     write_test_file(&location, "prices.lab", "price cores=4 ram=16GiB 84 USD 118,000 KRW\n");
     assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
     /* A table without a traffic price uses the built-in one. */
@@ -210,6 +239,7 @@ int main(void)
         cmocka_unit_test(a_machine_costs_the_cheapest_row_that_fits_it),
         cmocka_unit_test(an_invalid_table_reports_the_position_and_gives_no_price),
         cmocka_unit_test(the_report_names_each_machine_and_the_source),
+        cmocka_unit_test(only_the_traffic_beyond_the_allowance_is_billed),
         cmocka_unit_test(only_the_traffic_to_clients_since_the_mark_is_billed),
         cmocka_unit_test(the_cost_in_the_diagram_follows_each_edit),
         cmocka_unit_test(without_a_price_table_no_cost_is_shown),
