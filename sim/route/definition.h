@@ -110,6 +110,7 @@ enum step_flag {
     STEP_NO_KEY = 1 << 9,       /* Weakens STEP_FOR_UPDATE to FOR NO KEY UPDATE. */
     STEP_IN_DATABASE = 1 << 10, /* The target of this `lock` or `unlock` is a database. */
     STEP_REFRESH = 1 << 11, /* The `select` is EntityManager.refresh, which replaces the entity. */
+    STEP_READ_ONLY = 1 << 12, /* Set on both the `begin` and its `commit`. */
     /* The remaining flags have no syntax, and only the shorthand sets them. */
     STEP_IMPLICIT = 1 << 6,          /* Keys start at 0, and every table and row exists. */
     STEP_COLD = 1 << 7,              /* `cold=` changes how the key is drawn. */

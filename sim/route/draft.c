@@ -11,6 +11,8 @@ ROUTE_ERROR(
     IN_TRANSACTION,
     "a transaction is already open; only one `begin requires-new` can be nested in it",
     "이미 트랜잭션이 열려 있습니다. 그 안에는 `begin requires-new` 하나만 중첩할 수 있습니다");
+ROUTE_ERROR(IN_READ_ONLY, "`{0}` writes or locks rows, which a read-only transaction cannot do",
+            "`{0}`: 읽기 전용 트랜잭션에서는 행을 쓰거나 잠글 수 없습니다");
 ROUTE_ERROR(LOCKED_TWICE,
             "`{0}` repeats a lock that may still be held, and locks are not reentrant",
             "`{0}` 락을 이미 잡고 있을 수 있습니다. 락은 재진입을 지원하지 않습니다");
@@ -139,6 +141,22 @@ static bool check_lock(const struct draft *draft, unsigned line)
     return held < ROUTE_LOCKS_MAX || fail(draft, line, TOO_MANY_LOCKS, NULL);
 }
 
+static bool is_in_read_only_transaction(const struct draft *draft, const struct open_lines *open)
+{
+    for (unsigned i = open->count; i-- > 0;) {
+        const struct route_step *opener = &draft->definition.lines[open->lines[i]].step;
+        if (opener->type == STEP_BEGIN)
+            return (opener->flags & STEP_READ_ONLY) != 0;
+    }
+    return false;
+}
+
+static bool needs_write_access(const struct route_step *step)
+{
+    return step->type == STEP_INSERT || step->type == STEP_UPDATE || step->type == STEP_DELETE ||
+           (step->type == STEP_SELECT && (step->flags & STEP_FOR_UPDATE) != 0);
+}
+
 static bool pair_line(struct draft *draft, struct open_lines *open, unsigned line)
 {
     struct route_line *lines = draft->definition.lines;
@@ -147,6 +165,8 @@ static bool pair_line(struct draft *draft, struct open_lines *open, unsigned lin
     if (step->type == STEP_BEGIN &&
         open->transactions++ > ((step->flags & STEP_REQUIRES_NEW) ? 1u : 0u))
         return fail(draft, line, IN_TRANSACTION, NULL);
+    if (needs_write_access(statement) && is_in_read_only_transaction(draft, open))
+        return fail(draft, line, IN_READ_ONLY, NULL);
     if (step->type == STEP_LOCK && !check_lock(draft, line))
         return false;
     if (step->type == STEP_BEGIN || step->type == STEP_LOCK)

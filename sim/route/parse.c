@@ -183,6 +183,8 @@ static bool parse_operands(struct parser *p, struct route_step *step)
     switch ((enum step_type)step->type) {
     case STEP_BEGIN:
         step->flags = accept(p, "requires-new") ? STEP_REQUIRES_NEW : 0;
+        if (accept(p, "read-only"))
+            step->flags |= STEP_READ_ONLY;
         return true;
     case STEP_SELECT:
         return parse_select(p, step);

@@ -73,6 +73,8 @@ void route_print_step(struct text *text, const struct world *world,
     text_add(text, step_syntax[step->type].keyword);
     text_add(text,
              step->type == STEP_BEGIN && (step->flags & STEP_REQUIRES_NEW) ? " requires-new" : "");
+    if (step->type == STEP_BEGIN && (step->flags & STEP_READ_ONLY))
+        text_add(text, " read-only");
     text_add(text, step->flags & STEP_COUNT_ROWS ? " count" : "");
     if (step_class != STEP_CLASS_SQL && step_class != STEP_CLASS_LOCK)
         print_name(&p, " ", step->targets);

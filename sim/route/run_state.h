@@ -39,7 +39,8 @@ struct run_session {
     uint32_t table;      /* The table that determines its database. */
     uint8_t state;       /* enum session_state */
     uint8_t line;        /* The line of its `begin`. */
-    uint16_t dialect;
+    uint8_t dialect;
+    uint8_t pending_sets; /* The unanswered SET statements of a read-only `begin` or `commit`. */
     uint64_t retries;     /* Retries made so far because of its own `retry=`. */
     struct vector writes; /* The ledger's numbers of the writes that are not committed yet. */
 };

@@ -15,6 +15,9 @@
 #include "sim/sql/table.h"
 
 #define AUTOCOMMIT RUN_TRANSACTIONS_MAX
+/* Connector/J switches the access mode and autocommit with a statement each, both before and after
+ * a read-only transaction. pgJDBC sends BEGIN READ ONLY with the first statement instead. */
+#define MYSQL_READ_ONLY_SETS 2
 
 static const struct sql_value nil;
 
@@ -95,6 +98,7 @@ static void session_release(struct world *world, struct run *run, struct run_ses
     if (session->lease != 0)
         pools_release(world, run->process, session->lease);
     session->lease = 0;
+    session->pending_sets = 0;
     session->state = SESSION_ENDED;
 }
 
@@ -190,7 +194,7 @@ static void session_acquire(struct world *world, struct run *run, const struct r
     if (run->in_listener && run->phase == AUTOCOMMIT && run->committed.lease != 0 &&
         is_same_database(world, session->table, run->committed.table)) {
         session->lease = run->committed.lease;
-        session->dialect = (uint16_t)run->committed.dialect;
+        session->dialect = (uint8_t)run->committed.dialect;
         session->state = SESSION_EMPTY;
         statement_send(world, run, step);
         return;
@@ -380,6 +384,28 @@ static void handle_statement_response(struct world *world, struct run *run,
     run_done(world, run, run_statement_result(world, run, step, event));
 }
 
+/* Ends a `begin` or a `commit` once the driver has nothing more to send for it. */
+static void boundary_continue(struct world *world, struct run *run, const struct route_step *step)
+{
+    struct run_session *session = &run->sessions[run->phase];
+    if (session->pending_sets != 0) {
+        struct message message = sql_message((enum sql_dialect)session->dialect, SQL_SET);
+        pools_send(world, run->process, session->lease, &message);
+    } else if (step->type == STEP_BEGIN) {
+        run_done(world, run, nil);
+    } else {
+        transaction_ended(world, run, session->state != SESSION_ABORTED);
+    }
+}
+
+static void boundary_start(struct world *world, struct run *run, const struct route_step *step)
+{
+    struct run_session *session = &run->sessions[run->phase];
+    if ((step->flags & STEP_READ_ONLY) != 0 && session->dialect != SQL_POSTGRES)
+        session->pending_sets = MYSQL_READ_ONLY_SETS;
+    boundary_continue(world, run, step);
+}
+
 void run_on_lease_event(struct world *world, uint32_t id, const struct lease_event *event)
 {
     struct run *run = run_at(world, id, event->caller);
@@ -392,16 +418,21 @@ void run_on_lease_event(struct world *world, uint32_t id, const struct lease_eve
         session_fail(world, run, event->refusal);
     } else if (session->state == SESSION_ACQUIRING) {
         session->state = SESSION_EMPTY;
-        session->dialect = (uint16_t)event->dialect;
+        session->dialect = (uint8_t)event->dialect;
         if (step->type == STEP_BEGIN)
-            run_done(world, run, nil);
+            boundary_start(world, run, step);
         else
             statement_send(world, run, step);
+    } else if (session->pending_sets != 0) {
+        session->pending_sets--;
+        boundary_continue(world, run, step);
     } else if (step->type != STEP_COMMIT) {
         handle_statement_response(world, run, step, event);
     } else {
         bool is_rolled_back = (event->result.flags & SQL_ROLLED_BACK) != 0;
         end_writes(world, run, session, 0, REFUSED_ERROR, is_rolled_back ? NULL : event);
-        transaction_ended(world, run, !is_rolled_back && session->state != SESSION_ABORTED);
+        if (is_rolled_back)
+            session->state = SESSION_ABORTED;
+        boundary_start(world, run, step);
     }
 }

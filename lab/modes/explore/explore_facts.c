@@ -98,15 +98,11 @@ static void write_step_flags(struct json *json, const struct route_step *step)
     static const struct {
         enum step_flag flag;
         const char *name;
-    } flags[] = {{STEP_REQUIRES_NEW, "requires-new"},
-                 {STEP_COUNT_ROWS, "count"},
-                 {STEP_FOR_UPDATE, "for-update"},
-                 {STEP_FOR_SHARE, "for-share"},
-                 {STEP_NO_KEY, "no-key"},
-                 {STEP_SKIP_LOCKED, "skip-locked"},
-                 {STEP_IN_DATABASE, "in-database"},
-                 {STEP_REFRESH, "refresh"},
-                 {STEP_NX, "nx"}};
+    } flags[] = {{STEP_REQUIRES_NEW, "requires-new"}, {STEP_READ_ONLY, "read-only"},
+                 {STEP_COUNT_ROWS, "count"},          {STEP_FOR_UPDATE, "for-update"},
+                 {STEP_FOR_SHARE, "for-share"},       {STEP_NO_KEY, "no-key"},
+                 {STEP_SKIP_LOCKED, "skip-locked"},   {STEP_IN_DATABASE, "in-database"},
+                 {STEP_REFRESH, "refresh"},           {STEP_NX, "nx"}};
     json_open(json, "flags", '[');
     for (size_t i = 0; i < sizeof flags / sizeof *flags; i++)
         if (step->flags & flags[i].flag)

@@ -130,6 +130,8 @@ static void append_begin_statement(struct text *to, const struct route_step *ste
     text_add(to, "BEGIN");
     if (step_has_option(step, OPTION_ISOLATION))
         text_printf(to, " ISOLATION LEVEL %s", levels[step->options[OPTION_ISOLATION]]);
+    if (step->flags & STEP_READ_ONLY)
+        text_add(to, " READ ONLY");
     text_add(to, step->flags & STEP_REQUIRES_NEW ? " -- REQUIRES_NEW" : "");
 }
 
