@@ -48,7 +48,7 @@ COMPARISONS = {
     "slow-disk": "persistence persistence=aof fsync=always e@20s d@25s @35s --compare fixes",
     "idle-close": "keep-alive keepalive=on close=timeout @65s --compare fixes",
     "shared-host": "redundancy --compare fixes",
-    "redis-restart": "two-servers setup=redis history=stored 3@10s @20s --compare fixes",
+    "chat-gap": "two-servers setup=redis history=stored d@10s @25s --compare fixes",
     "ports": "keep-alive keepalive=off traffic=steady high@0s peak@20s @50s --compare fixes",
     "backlog": "websocket busy@10s @30s --compare fixes",
     "dead-master": "replication --compare fixes",

@@ -20,13 +20,13 @@ WEBJARS = {"@stomp/stompjs": "stomp__stompjs", "ws": "ws"}
 
 
 class PastedChat:
-    def __init__(self, workspace: Workspace, steps: list[Step], redis: Redis, mysql: MySql, *sources: str) -> None:
+    def __init__(self, workspace: Workspace, steps: list[Step], redis: Redis, mysql: MySql) -> None:
         self.workspace = workspace
         [self.sql] = mysql.sessions(workspace, 1)
         self.sql.run("".join(code_of(steps, "sql")))
 
         expect_dependencies(steps)
-        self._classes = compile_java(workspace, [*sources, *code_of(steps, "java")], JARS)
+        self._classes = compile_java(workspace, code_of(steps, "java"), JARS)
         self._paste_client(steps)
 
         # fill() rejects a JDBC URL and an address without a port, so Spring resolves those.

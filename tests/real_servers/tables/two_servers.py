@@ -2,11 +2,12 @@
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
 from answers import read_blocks
 from cell_script import Script, quantity
 from databases import MySql
-from lab_runs import fix_scripts, run_script
+from lab_runs import explore_scripts, fix_scripts, run_script
 from pasted_chat import BLOCKS, PastedChat
 from redis_server import Redis
 from tradeoff_table import Measured, Table, comparison, unmeasured
@@ -15,32 +16,30 @@ from workspace import LOOPBACK, Workspace, expect, expect_match
 
 # The first gap varies between runs by more than the reload adds, so doing nothing cannot be ranked against the reload.
 RESPONSES = ("aof", "fetch")
-REDIS_STORY = ("setup=redis", "history=stored", "3@10s", "@20s")
-# The lab's servers drop a message that they cannot publish. By default, Lettuce buffers it until it has reconnected.
-NO_BUFFER = """import io.lettuce.core.ClientOptions;
-@org.springframework.stereotype.Component
-class NoBuffer implements org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer {
-    public void customize(ClientOptions.Builder options) { options.disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS); }
-}"""
-KNOWN_BUFFER_MISSES = ("redis differs by more than 20%",)
+STORY = ("setup=redis", "history=stored", "d@10s", "@25s")
+REDIS_RESTART = ("setup=redis", "history=stored", "3@10s", "@25s", "--compare", "clients")
 
 unmeasured("two-servers", "delivered", "it follows from where the users connect; the pasted checks send messages between two servers")
-for column in ("missed", "deploy"):
-    unmeasured("two-servers", column, "this row has no Redis", "sticky")
+unmeasured("two-servers", "deploy", "this row has no Redis", "sticky")
+
+
+class Deliveries(NamedTuple):
+    missed: int
+    late: int
 
 
 class StoredChat:
-    def __init__(self, workspace: Workspace, program: Path, *sources: str) -> None:
+    def __init__(self, workspace: Workspace, program: Path) -> None:
         self.workspace = workspace
         self.redis, mysql = Redis(workspace, "appendonly yes"), MySql(workspace, "--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0")
-        self.chat = PastedChat(workspace, read_blocks(program, *BLOCKS), self.redis, mysql, *sources)
+        self.chat = PastedChat(workspace, read_blocks(program, *BLOCKS), self.redis, mysql)
         self.servers = {name: self.chat.start_server() for name in "ab"}
         self._deploying = threading.Lock()
         lines = [f"server {name} {LOOPBACK}:{server.port} check" for name, server in self.servers.items()]
         self.proxy = HaProxy(workspace, "\n".join(["backend chat", "balance roundrobin", "option redispatch 1", *lines]), max_connections=1000)
 
-    def count_missed(self, script: Script) -> int:
-        """Plays the script's load and restarts in empty rooms, and returns the deliveries of stored messages that never arrived."""
+    def play(self, script: Script) -> Deliveries:
+        """Plays the script's load and restarts in empty rooms, and counts the deliveries of stored messages that were missed or late."""
         self.chat.sql.run("DELETE FROM room_log")
         for name in self.servers:
             self.proxy.wait_for(name, "status", "UP")
@@ -55,8 +54,8 @@ class StoredChat:
         # A JVM that is still starting must not delay the next fault.
         with ThreadPoolExecutor(len(script.faults())) as pool:
             list(pool.map(lambda fault: self._inject(*fault), script.faults()))
-        delivered = int(self.workspace.wait_for_output(phones, r"^delivered (\d+)\n")[1])
-        return int(self.chat.sql.value("SELECT COUNT(*) FROM room_log")) * room_size - delivered
+        counts = self.workspace.wait_for_output(phones, r"^delivered (\d+) late (\d+)\n")
+        return Deliveries(int(self.chat.sql.value("SELECT COUNT(*) FROM room_log")) * room_size - int(counts[1]), int(counts[2]))
 
     def _inject(self, time_s: float, fault: list[str]) -> None:
         self.workspace.sleep(time_s)
@@ -85,22 +84,25 @@ class StoredChat:
 
 @comparison("two-servers", question="rooms")
 def story_of_the_missing_messages(workspace: Workspace, table: Table) -> list[Measured]:
-    scripts, chat = fix_scripts(table, *REDIS_STORY), StoredChat(workspace, table.program, NO_BUFFER)
-    real = {name: chat.count_missed(Script(scripts[name])) for name in RESPONSES}
+    scripts, chat = fix_scripts(table, *STORY), StoredChat(workspace, table.program)
+    real = {name: chat.play(Script(scripts[name])).missed for name in RESPONSES}
     lab = {name: run_script(table, scripts[name])["users.missed"] for name in RESPONSES}
-    return [Measured("missed deliveries", real, lab=lab, note="Lettuce rejects commands while it is disconnected")]
+    return [Measured("missed deliveries", real, lab=lab)]
 
 
 @comparison("two-servers", question="rooms")
-def redis_restarts_with_default_lettuce(workspace: Workspace, table: Table) -> list[Measured]:
-    """Only a buffered message that overtakes a server's new subscription is lost. That is a race, so the rows are not ranked."""
-    chat = StoredChat(workspace, table.program)
-    real = {option: chat.count_missed(Script(table.cell(option, "missed").script)) for option in ("redis", "fetch")}
-    return [Measured("missed", real, close=True, ranked=False, known_misses=KNOWN_BUFFER_MISSES)]
+def redis_restarts(workspace: Workspace, table: Table) -> list[Measured]:
+    """Only a buffered message that overtakes a server's new subscription is lost. That is a race, so the caption counts the late ones."""
+    scripts, chat = explore_scripts(table, *REDIS_RESTART), StoredChat(workspace, table.program)
+    real = {name: chat.play(Script(script)) for name, script in scripts.items()}
+    lab = {name: run_script(table, script) for name, script in scripts.items()}
+    note = f"{lab['listen']['users.missed']:.0f} were missed in the lab, and {real['listen'].missed} on the real programs"
+    return [Measured("late deliveries", {"listen": real["listen"].late}, lab={"listen": lab["listen"]["users.late"]}, close=True, ranked=False, note=note),
+            Measured("missed deliveries", {"fetch": real["fetch"].missed}, lab={"fetch": lab["fetch"]["users.missed"]}, close=True, ranked=False)]
 
 
 @comparison("two-servers", question="rooms")
 def story_of_a_deploy(workspace: Workspace, table: Table) -> list[Measured]:
     """The JVMs' startup time decides where the users reconnect, so only the ranking is compared."""
     chat = StoredChat(workspace, table.program)
-    return [Measured("deploy", {option: chat.count_missed(Script(table.cell(option, "deploy").script)) for option in ("redis", "fetch")})]
+    return [Measured("deploy", {option: chat.play(Script(table.cell(option, "deploy").script)).missed for option in ("redis", "fetch")})]

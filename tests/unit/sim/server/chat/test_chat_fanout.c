@@ -25,7 +25,7 @@ static void a_message_costs_cpu_time_for_each_recipient(void **state)
 {
     struct world *world = *state;
     add_chat(world, "message_cost=10ms delivery_cost=2ms deflate_cost=5ms permessage-deflate=yes",
-             "connections=2 room=4");
+             "connections=2 room=4 permessage-deflate=no");
     act(world,
         "add client browsers on chat-2 to=a " QUIET_USERS
         " connections=2 join=users permessage-deflate=yes",

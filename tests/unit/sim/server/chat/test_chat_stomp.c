@@ -36,7 +36,8 @@ static void a_thread_stays_resident_once_it_has_started(void **state)
 static void outbound_threads_share_the_deliveries_of_a_message(void **state)
 {
     struct world *world = *state;
-    add_chat(world, "stack=stomp outbound_threads=2 alloc=0B", "connections=48 room=48");
+    add_chat(world, "stack=stomp outbound_threads=2 alloc=0B",
+             "connections=48 room=48 permessage-deflate=no");
     const int64_t idle_bytes = plain_metric(world, "a.heap_live");
     plain_say(world, "set a message_cost=10ms delivery_cost=1ms");
     send_from(world, 1, 27);
@@ -124,8 +125,8 @@ static void fill_the_cache_and_restart(struct world *world)
 static void the_cache_evicts_the_room_that_came_first(void **state)
 {
     struct world *world = *state;
-    add_chat(world, "stack=stomp broker_cache_limit=2 broker_scan_cost=1ms",
-             "connections=3 retry=unlimited retry_delay=100ms");
+    add_chat(world, "stack=stomp startup=0s broker_cache_limit=2 broker_scan_cost=1ms",
+             "connections=3 retry=unlimited retry_delay=100ms permessage-deflate=no");
     for (int cycle = 0; cycle < 2; cycle++)
         fill_the_cache_and_restart(world);
     assert_metric(world, "a.broker_cache_misses", 2 * 5);
