@@ -14,8 +14,6 @@ from hosts import Host, Network
 from workspace import Failure, Workspace, expect, expect_equal
 
 WEB_DRILLS = ("upgrade", "spare", "reuse")
-# These describe Debian's package, so the real nginx needs no setting for them.
-DEBIAN_NGINX = {"program": "nginx", "check": "no", "worker_connections": "768", "nofile": "1024"}
 # Requests in progress take a few of nginx's connections and files.
 CONNECTION_TOLERANCE = 5
 FAILURE_TOLERANCE = 0.2
@@ -62,7 +60,7 @@ class WebSystem(System):
                 case ["add", "balancer", "nginx", "on", host, _, *settings]:
                     nginx = parse_settings(settings)
                     workers = int(nginx.pop("worker_processes", HOST_CORES))
-                    expect(nginx.items() <= DEBIAN_NGINX.items(), f"Debian's nginx does not have the settings {nginx}")
+                    expect_equal(nginx, {"program": "nginx"}, "the other settings of nginx")
                     self.hosts[host] = self.nginx = NginxHost(network, host, addresses, workers)
                 case ["file", host, path, *lines]:
                     self.hosts[host].write_files({path: "\n".join([*lines, ""])})

@@ -5,7 +5,8 @@ from pathlib import Path
 
 from databases import initialize_mysql
 from drill_hosts import DrillHost, RedisHost
-from drill_web_hosts import NginxHost
+from drill_web_hosts import HOST_CORES, NginxHost
+from hosts import Network
 from pasted_java import compile_java, libraries, read_app
 from spring_programs import JDBC_JARS, JPA_JARS, QUICK_START, REDIS_JARS, STOMP_JARS, TOMCAT_JARS
 from workspace import SERVERS, Workspace, expect_match
@@ -61,10 +62,13 @@ def build_chat(workspace: Workspace) -> Path:
 
 
 class ProxyHost(NginxHost):
-    def install(self) -> None:
-        super().install()
-        config = (self.root / "etc/nginx/nginx.conf").read_text().replace("worker_connections 768", "worker_connections 8192")
-        self.write_files({"etc/nginx/nginx.conf": "worker_rlimit_nofile 8192;\n" + config, "etc/nginx/sites-available/default": SITE})
+    def __init__(self, network: Network, name: str, addresses: dict[str, str], settings: dict[str, str]) -> None:
+        """Takes the settings of the lab's balancer."""
+        super().__init__(network, name, addresses, int(settings.get("worker_processes", HOST_CORES)))
+        config = (self.root / "etc/nginx/nginx.conf").read_text()
+        config = config.replace("worker_connections 768", f"worker_connections {settings['worker_connections']}")
+        self.write_files({"etc/nginx/nginx.conf": f"worker_rlimit_nofile {settings['worker_rlimit_nofile']};\n{config}",
+                          "etc/nginx/sites-available/default": SITE})
 
 
 class ChatHost(DrillHost):

@@ -37,7 +37,8 @@ class Site:
 
         network = Network(workspace)
         addresses = {words[1]: f"10.0.0.{index}" for index, words in enumerate((words for words in setup if words[0] == "machine"), 1)}
-        self.web = ProxyHost(network, "web-1", addresses)
+        nginx = next(parse_settings(words[5:]) for words in setup if words[:2] == ["add", "balancer"])
+        self.web = ProxyHost(network, "web-1", addresses, nginx)
         self.app = ChatHost(network, "app-1", addresses)
         self.redis = SessionHost(network, "redis-1", addresses)
         self.database = DatabaseHost(network, "db-1", addresses)
