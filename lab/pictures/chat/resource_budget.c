@@ -214,8 +214,14 @@ static void draw_native_bar(struct frame_context *frame, const struct budget *bu
 
     const int rest = area.columns - drawn;
     const bool has_free_ram = measure_available_heap(budget) == budget->limits[WALL_HEAP].limit;
-    label = UI_FIT(rest - 1, "OS, JVM", "OS");
-    if (has_free_ram)
+    const bool is_java =
+        server_stack_is_java(look_setting(budget->snapshot, budget->server, "stack"));
+    label = UI_FIT(rest - 1, "OS");
+    if (is_java)
+        label = UI_FIT(rest - 1, "OS, JVM", "OS");
+    if (has_free_ram && !is_java)
+        label = UI_FIT(rest - 1, SAY("OS, free", "OS, 여유"), SAY("other", "기타"));
+    else if (has_free_ram)
         label = UI_FIT(rest - 1, SAY("OS, JVM and free", "OS, JVM, 여유"),
                        SAY("OS, free", "OS, 여유"), SAY("other", "기타"));
     shape_fill_bar(canvas, area.row, area.column + drawn, rest, &system_style, label);

@@ -102,8 +102,10 @@ static void draw_stock_server(struct frame_context *frame, struct canvas *canvas
     const char *failed =
         errors ? frame_context_amount(frame, STYLE_BAD, errors, "%s failed", "실패 %s건") : NULL;
     const int end = area.column + area.columns;
-    struct ui_box box =
-        shape_make_component_box(frame, server, frame_context_print(frame, "JVM %s", server->name));
+    const char *title = server->name;
+    if (server_stack_is_java(look_setting(snapshot, server, "stack")))
+        title = frame_context_print(frame, "JVM %s", server->name);
+    struct ui_box box = shape_make_component_box(frame, server, title);
     struct rect inside = area;
     if (area.rows > 1) {
         struct ui_wire wire = chain_wire(frame, 0, stock_view->database, is_active);
