@@ -119,16 +119,22 @@ static void database_fixes_plan(const struct planner *planner, uint32_t caller,
                     primary ? primary->text : "spring.datasource.hikari", TRIAL_TIMEOUT_MS);
     /* HikariCP requires validationTimeout to be shorter than connectionTimeout. */
     bool has_validation = review_fact(review, caller, "validationTimeout", NULL) != NULL;
-    text_add(&text, has_validation ? ", validation-timeout: 250" : "");
+    const char *cost = TR("A burst that empties the pool causes errors, not delays.",
+                          "요청이 몰려 풀이 고갈되면 지연 대신 에러가 발생합니다.");
+    if (has_validation) {
+        text_add(&text, ", validation-timeout: 250");
+        cost = TR("A burst that empties the pool causes errors, not delays. With MySQL or "
+                  "MariaDB, a validation still waits for 1 s.",
+                  "요청이 몰려 풀이 고갈되면 지연 대신 에러가 발생합니다. MySQL과 MariaDB에서는 "
+                  "커넥션 검증이 여전히 1초까지 기다립니다.");
+    }
     if (call->has_value && call->timeout_ns > TRIAL_TIMEOUT_MS * MS_NS)
         callers_try(planner,
                     (struct fix_description){
                         change,
                         TR("Even at peak load, getting or opening a connection takes less time.",
                            "최대 부하에서도 커넥션을 얻거나 여는 시간이 이보다 짧아야 합니다."),
-                        TR("A burst that empties the pool causes errors, not delays.",
-                           "요청이 몰려 풀이 고갈되면 지연 대신 에러가 발생합니다."),
-                        call->unknown.basis == BASIS_UNKNOWN},
+                        cost, call->unknown.basis == BASIS_UNKNOWN},
                     (struct caller_change){
                         .settings = has_validation ? "connectionTimeout=500 validationTimeout=250"
                                                    : "connectionTimeout=500"});
