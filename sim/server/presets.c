@@ -25,6 +25,11 @@
 #define REACTOR_MIN_LOOPS      4u
 #define NETTY_SERVICE_NS       (239 * US_NS)
 
+/* A request on a new connection took 105 us more than on an old one. The acceptor spent only the
+ * first figure, and the threads that served the request spent the second. */
+#define TOMCAT_ACCEPT_NS (30 * US_NS)
+#define TOMCAT_SETUP_NS  (75 * US_NS)
+
 /* A STOMP message to rooms of 1, 10 and 50 left 20, 54 and 209 KB of garbage (TRUTH ws.gc.garbage).
  * These two figures exclude its entries in the queues, which stomp.c allocates. */
 #define STOMP_MESSAGE_GARBAGE_BYTES  14900u
@@ -62,7 +67,7 @@ const struct preset server_presets[] = {
     ROW(TOMCAT, ACCEPT_COUNT, 100),
     ROW(TOMCAT, KEEPALIVE_TIMEOUT, 60 * SECOND_NS),
     ROW(TOMCAT, KEEPALIVE_REQUESTS, 100),
-    ROW(TOMCAT, ACCEPT_COST, 30 * US_NS),
+    ROW(TOMCAT, ACCEPT_COST, TOMCAT_ACCEPT_NS),
     ROW(TOMCAT, CONN_MEMORY, TOMCAT_WEBSOCKET_BYTES),
     ROW(TOMCAT, MAX_MESSAGE, 8192), /* TRUTH ws.max-message */
     ROW(TOMCAT, DEFLATE, 1),
@@ -152,7 +157,7 @@ const struct preset server_presets[] = {
     ROW(STOMP, ACCEPT_COUNT, 100),
     ROW(STOMP, KEEPALIVE_TIMEOUT, 60 * SECOND_NS),
     ROW(STOMP, KEEPALIVE_REQUESTS, 100),
-    ROW(STOMP, ACCEPT_COST, 30 * US_NS),
+    ROW(STOMP, ACCEPT_COST, TOMCAT_ACCEPT_NS),
     ROW(STOMP, WEBSOCKET, 1),
     ROW(STOMP, CONN_MEMORY, STOMP_WEBSOCKET_BYTES),
     /* Spring enlarges Tomcat's buffer to this. Its own limit of 64 KiB applies only to a client
@@ -237,6 +242,15 @@ uint64_t server_http_connection_bytes(const struct world *world, uint32_t id)
     const bool is_preset = (stack == STACK_TOMCAT && bytes == TOMCAT_WEBSOCKET_BYTES) ||
                            (stack == STACK_STOMP && bytes == STOMP_WEBSOCKET_BYTES);
     return is_preset ? TOMCAT_HTTP_BYTES : bytes;
+}
+
+uint64_t server_connection_setup_ns(const struct world *world, uint32_t id)
+{
+    /* An accept_cost= of the user's own covers the whole connection. */
+    if (server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) &&
+        parameter_get(world, id, SERVER_ACCEPT_COST) == TOMCAT_ACCEPT_NS)
+        return TOMCAT_SETUP_NS;
+    return 0;
 }
 
 uint64_t server_upgrade_ns(const struct world *world, uint32_t id)

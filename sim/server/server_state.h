@@ -589,6 +589,8 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 
 /* Returns the heap of a connection that is not a WebSocket. */
 uint64_t server_http_connection_bytes(const struct world *world, uint32_t id);
+/* Returns the CPU time that a connection's first HTTP request adds to accept_cost. */
+uint64_t server_connection_setup_ns(const struct world *world, uint32_t id);
 /* Returns the mean CPU time of a WebSocket handshake. */
 uint64_t server_upgrade_ns(const struct world *world, uint32_t id);
 /* Returns the garbage that each recipient of a message adds to `alloc`. */

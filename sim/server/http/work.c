@@ -117,6 +117,16 @@ static inline uint64_t time_drawn(struct world *world, uint32_t id, uint64_t mea
     return 0;
 }
 
+static inline uint64_t request_cost_ns(struct world *world, uint32_t id, uint32_t job)
+{
+    const struct server *server = server_of(world, id);
+    const uint32_t channel = job_at(world, server, job)->channel;
+    uint64_t cost_ns = time_drawn(world, id, parameter_get(world, id, SERVER_SERVICE));
+    if (channel != 0 && channel_at(world, server, channel)->requests == 1)
+        cost_ns += server_connection_setup_ns(world, id);
+    return cost_ns;
+}
+
 HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
 {
     switch (job_at(world, server_of(world, id), job)->type) {
@@ -139,8 +149,7 @@ HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
     case WS_UPGRADE:
         return warmup_cost(world, id, time_drawn(world, id, server_upgrade_ns(world, id)));
     default:
-        return warmup_cost(world, id,
-                           time_drawn(world, id, parameter_get(world, id, SERVER_SERVICE)));
+        return warmup_cost(world, id, request_cost_ns(world, id, job));
     }
 }
 
