@@ -14,7 +14,6 @@ from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import LOOPBACK, Workspace, expect, expect_match
 
 unmeasured("taxi", "frozen", "it depends only on whether the page's own code reconnects")
-unmeasured("taxi", "bill", "it comes from a price list")
 PATHS = {"poll": "/position", "longpoll": "/next"}
 # All riders follow one taxi here, so a few are enough, and they do not queue behind each other.
 RIDERS = 20
