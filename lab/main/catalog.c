@@ -203,10 +203,6 @@ const struct lab_command lab_commands[] = {
      "marks snapshots on the charts, and scales the pictures by the writes at risk",
      "차트에 스냅샷을 표시하고, 유실 위험이 있는 쓰기에 그림의 축척을 맞춥니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
-    {"strip", "strip METRIC \"LABEL\" [ko=\"LABEL\"]",
-     "marks snapshots on the charts if the metric counts writes at risk",
-     "유실 위험이 있는 쓰기를 세는 지표이면 차트에 스냅샷을 표시합니다", act_experiment_line,
-     COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"headline",
      "headline [when=CONTROL:VALUE,...] [after=KEY,...|any] [last=KEY,...] [if=\"CONDITION\"] "
      "\"TEXT\" "

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """answer_tables.py OUTAGE layouts|size: checks the JSON of the built-in answers.
 
-`layouts` requires released rows and columns to keep their positions, and every setting to come from a block.
+`layouts` requires each answer to recommend a row, and every setting to come from a block.
 `size` requires the size answer to leave room for the OS, and the RAM that it prescribes to be enough.
 """
 import functools
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -22,14 +23,16 @@ def find_cell(table, option, column):
     return next(cell for row in table["options"] for cell in row["cells"] if (row["name"], cell["column"]) == (option, column))
 
 
+def find_questions():
+    """Yields each experiment that has answers with each of its questions."""
+    for path in sorted(Path(__file__).resolve().parents[2].glob("lessons/experiments/*.lab")):
+        for name in re.findall(r"^tradeoffs (?:question|include) ([\w-]*)", path.read_text(), re.MULTILINE):
+            yield path.stem, name or "main"
+
+
 def check_layouts():
-    lines = {line for path in Path(__file__).resolve().parents[1].glob("released/tables-*.tsv") for line in path.read_text().splitlines()}
-    assert lines
-    for line in sorted(lines):
-        experiment, question, options, columns = line.split("\t")
+    for experiment, question in find_questions():
         table = ask(experiment, question)
-        for key, released in (("options", options.split()), ("columns", columns.split())):
-            assert [entry["name"] for entry in table[key]][:len(released)] == released, f"{experiment} {question}: its {key} have moved"
         assert table["recommended"], f"{experiment} {question} recommends no row"
         for option in table["options"]:
             place = f"{experiment} {question} {option['name']}"

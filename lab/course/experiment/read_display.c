@@ -70,8 +70,7 @@ static bool read_plot_metric_and_label(struct experiment_loader *loader,
     if (!loader_read_word(loader, &metric))
         return false;
     plot->probe = loader_add_measured_metric(loader, metric);
-    if (plot->probe != EXPERIMENT_NONE && plot->slot == PLOT_AT_RISK &&
-        strcmp(command_word(&loader->command, 0), "strip") != 0)
+    if (plot->probe != EXPERIMENT_NONE && plot->slot == PLOT_AT_RISK)
         return (metric_name_of(metric).flags & METRIC_AT_RISK) ||
                loader_fail_with_error(loader, NOT_AT_RISK, metric, NULL);
     if (plot->probe == EXPERIMENT_NONE || !loader_read_label(loader, &plot->label))

@@ -418,7 +418,6 @@ bool loader_read_line(struct experiment_loader *loader)
                    {"action-role", read_role_line},
                    {"plot", loader_read_plot},
                    {"at-risk", loader_read_at_risk},
-                   {"strip", loader_read_at_risk},
                    {"phase", loader_read_phase},
                    {"measure", loader_read_measure},
                    {"headline", loader_read_headline},

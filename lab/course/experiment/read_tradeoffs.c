@@ -359,7 +359,6 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
         start = loader->word;
         before_fault |= loader_accept_flag(loader, "before");
         column->is_unranked |= loader_accept_flag(loader, "unranked");
-        loader_accept_flag(loader, "appended");
         if (loader_accept_flag(loader, "verdict"))
             column->kind = TRADEOFFS_VERDICT;
         if (loader_accept_flag(loader, "capacity"))
