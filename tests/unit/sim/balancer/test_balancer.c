@@ -201,7 +201,7 @@ static void the_same_server_again_costs_three_seconds(void **unused)
     between(world, "users.latency_max", 0, 300 * MS_NS);
     same(world, "lb.redispatched", 0);
     plain_close(world);
-    world = one_dies("retries=3 timeout_connect=1s inter=1h", "rate=max think=50ms timeout=30s");
+    world = one_dies("retries=3 inter=1h", "rate=max think=50ms timeout=30s");
     between(world, "users.refused", 4, 6); /* nobody takes it out */
     plain_close(world);
     world = one_dies("retries=3 redispatch=no inter=1h timeout_connect=200ms",
@@ -215,7 +215,7 @@ static void the_same_silent_server_costs_four_seconds(void **unused)
 {
     (void)unused;
     struct world *world =
-        balanced("retries=3 redispatch=no inter=1h", "rate=max think=50ms timeout=10s");
+        balanced("retries=3 timeout_connect=1s inter=1h", "rate=max think=50ms timeout=10s");
     plain_run_ms(world, 5100);
     plain_say(world, "isolate app-b");
     plain_run_ms(world, 5100 + 50 * 1000);

@@ -108,6 +108,18 @@ static void differences_in_haproxy_retries_are_explained(void **unused)
                 "cookie, the last retry goes to another server");
 }
 
+static void haproxy_keeps_its_queue_and_client_timeouts(void **unused)
+{
+    (void)unused;
+    assert_int_equal(import_as("haproxy.cfg",
+                               "listen a\n  timeout queue 7s\n  timeout client 20s\n"
+                               "  server x 10.0.0.1:80 maxconn 2\n",
+                               ""),
+                     0);
+    assert_non_null(strstr(output, " timeout_queue=7s "));
+    assert_non_null(strstr(output, " client_keepalive_timeout=20s "));
+}
+
 static void the_haproxy_hash_ring_uses_the_server_ids(void **unused)
 {
     (void)unused;
@@ -410,6 +422,7 @@ int main(void)
         cmocka_unit_test(a_tcp_backend_is_imported_as_redis),
         cmocka_unit_test(invalid_haproxy_lines_are_reported_with_their_position),
         cmocka_unit_test(differences_in_haproxy_retries_are_explained),
+        cmocka_unit_test(haproxy_keeps_its_queue_and_client_timeouts),
         cmocka_unit_test(the_haproxy_hash_ring_uses_the_server_ids),
         cmocka_unit_test(a_compose_file_keeps_its_flags_files_and_calls),
         cmocka_unit_test(requests_fail_when_the_imported_redis_is_killed),

@@ -123,16 +123,18 @@ static void nginx_uses_the_values_from_its_config_file(void **unused)
 {
     (void)unused;
     static const char values[] =
-        " to=a,b weights=3,1 policy=hash program=nginx max_fails=5 fail_timeout=30s "
+        " max_fails=5 fail_timeout=30s "
         "server_max_fails=5,1 server_fail_timeout=30s,10s "
         "timeout_connect=5s timeout_server=5min "
         "worker_connections=512 worker_processes=1 http_host=other ws_host=other ws_upgrade=no "
         "ws_connection=no";
     import_sample("09-nginx/nginx.conf");
     assert_output_has(values);
+    assert_output_has(" to=a,b weights=3,1 policy=hash program=nginx max_fails");
     assert_output_has("ws_connection=no\n");
     import_sample("09-nginx/docker-compose.yml");
     assert_output_has(values);
+    assert_output_has(" to=a,b weights=3,1 policy=hash program=nginx nofile=1048576 ");
     assert_output_has("ws_connection=no restart_by=docker\n");
     assert_run_passes("run 2s\nexpect visitors.failed == 0\n");
 }
