@@ -9,7 +9,7 @@ static struct world *doubled(const char *client)
     struct world *world = balanced("inter=1s", "");
     char line[200];
     plain_say(world, "machine edge-2");
-    plain_say(world, "add balancer lb-2 on edge-2 to=a,b,c");
+    plain_say(world, "add balancer lb-2 on edge-2 to=a,b,c track_script=http");
     plain_say(world, "set lb standby=lb-2 track_script=http");
     snprintf(line, sizeof line, "add client users on users-1 to=lb op=http rate=100/s %s", client);
     plain_say(world, line);
