@@ -436,14 +436,10 @@ static void what_a_lesson_hides_no_report_tells(void **state)
 static void a_standby_removes_a_spof_only_with_a_track_script(void **state)
 {
     (void)state;
-    struct spof *assumed = found(STANDBY_PAIR "run 4s\n", 1);
-    struct spof *untracked = found(STANDBY_PAIR "set lb track_script=none\nrun 4s\n", 1);
-    char report[4096] = "";
-    spof_report(assumed, &TEXT(report), LANGUAGE_EN);
-    assert_non_null(strstr(report, "This assumes track_script=http."));
-    assert_false(untracked->assumes_track_script);
-    assert_int_equal(untracked->spofs, assumed->spofs + 1);
-    free(assumed);
+    struct spof *tracked = found(STANDBY_PAIR "set lb track_script=http\nrun 4s\n", 1);
+    struct spof *untracked = found(STANDBY_PAIR "run 4s\n", 1);
+    assert_int_equal(untracked->spofs, tracked->spofs + 1);
+    free(tracked);
     free(untracked);
 }
 
