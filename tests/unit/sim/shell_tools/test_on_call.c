@@ -198,7 +198,7 @@ static void a_balancer_queues_requests_above_maxconn(void **unused)
     (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add server api on redis-1 external=100ms");
-    plain_say(world, "add balancer lb on redis-2 to=api httpchk=/");
+    plain_say(world, "add balancer lb on redis-2 to=api httpchk=/ timeout_queue=1s");
     plain_say(world, "add client users on app-1 to=lb op=http rate=50/s timeout=5s");
     plain_run_ms(world, 5000);
     same(world, "users.refused", 0);
