@@ -15,9 +15,9 @@ const CHANGES = [
   {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=close', change: 'keepalive=on'},
   {name: 'websocket: idle to chat', address: 'websocket,x@10s&compare=memory', change: 'activity=chats'},
   {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=databases', change: 'servers=two'},
-  {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,users=20k,limit=none&compare=activity',
+  {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,question=stack,users=20k,limit=none&compare=activity',
     change: 'users=40k', targetMs: LARGE_TABLE_TARGET_MS},
-  {name: 'websocket: the same with a fault', address: 'websocket,users=20k,limit=none,x@70s&compare=activity',
+  {name: 'websocket: the same with a fault', address: 'websocket,question=stack,users=20k,limit=none,x@70s&compare=activity',
     change: 'users=40k', targetMs: LARGE_TABLE_TARGET_MS},
 ];
 

@@ -95,7 +95,7 @@ static void a_right_guess_in_a_finished_lesson_may_skip_to_vary(void **state)
 {
     (void)state;
     struct folder folder = folder_open();
-    char *said = say(LANGUAGE_EN, "1\n\n0\na\n\n\n\n1\n5000\nb\nv\n");
+    char *said = say(LANGUAGE_EN, "1\n\n0\na\n\n\n\n\n1\n5000\nb\nv\n");
     const char *again = strstr(said, "7/7 At work");
     assert_non_null(again);
     assert_says(again, "Skip to the Fix step?");

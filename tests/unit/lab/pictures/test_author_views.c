@@ -131,8 +131,8 @@ static void a_replica_a_server_and_a_queue_are_drawn(void **state)
 
     lab = open_at(LANGUAGE_EN, 12);
     skip_to_question(lab, 5);
-    skip_to_result(lab);
-    assert_true(metric(lab, "mq.ready") >= 90);
+    watch_until(lab, 6000);
+    assert_in_range(metric(lab, "mq.ready"), 79, 81); /* 20 messages a second, for 4 s. */
     assert_view_draws(lab, "queue", GROUPED((uint64_t)metric(lab, "mq.ready")));
     close_lab(lab);
 }
