@@ -13,7 +13,7 @@ const CHANGES = [
     change: 'every=5s', key: 'ArrowUp'},
   {name: 'replication: a replica to Sentinel', address: 'replication,setup=replica,p@20.5s&compare=snapshots', change: 'setup=sentinel'},
   {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=close', change: 'keepalive=on'},
-  {name: 'websocket: idle to chat', address: 'websocket,x@10s&compare=memory', change: 'activity=chats'},
+  {name: 'websocket: idle to chat', address: 'websocket,question=stack,x@10s&compare=memory', change: 'activity=chats'},
   {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=databases', change: 'servers=two'},
   {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,question=stack,users=20k,limit=none&compare=activity',
     change: 'users=40k', targetMs: LARGE_TABLE_TARGET_MS},

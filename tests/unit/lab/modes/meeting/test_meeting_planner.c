@@ -242,7 +242,10 @@ static void a_question_can_be_removed_or_sent_to_the_discussion(void **state)
     type(lab, "e");
     assert_int_equal(draft->selected_row, draft->questions[0].candidates.count + 1);
     press(lab, KEY_CODE_ESCAPE);
-    submit_words(lab, "2e0");
+    type(lab, "2e");
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_UP); /* The discussion is above the row that removes the question. */
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "To discuss: 1 that you chose");
     press(lab, KEY_CODE_ENTER);
 
