@@ -18,10 +18,10 @@
   en:
     question: "How do we keep the database from being a SPOF?"
     conclusion: "A MySQL replica alone leaves the primary a SPOF, because something must also promote the replica and move the app to it."
-    fix: "Use a tool or managed service that promotes the replica, and add `socketTimeout=3000` to the JDBC URL."
+    fix: "Use a tool or managed service that promotes the replica, and add `socketTimeout=3000&connectTimeout=1000` to the JDBC URL."
     words: "single database, MySQL failover, primary goes down, database redundancy, DB high availability, standby database, automatic DB promotion, only one MySQL, MySQL replica takes over automatically, single database dies, database is a SPOF, primary database dies, replication for availability"
   ko:
     question: "DB가 SPOF가 되지 않게 하려면 어떻게 하나요?"
     conclusion: "레플리카를 승격하고 앱의 접속을 옮겨 줄 장치가 없으면, MySQL 레플리카가 있어도 프라이머리는 여전히 SPOF입니다."
-    fix: "레플리카를 승격하는 도구나 관리형 서비스를 쓰고, JDBC URL에 `socketTimeout=3000`을 추가하세요."
+    fix: "레플리카를 승격하는 도구나 관리형 서비스를 쓰고, JDBC URL에 `socketTimeout=3000&connectTimeout=1000`을 추가하세요."
     words: "DB 한 대, MySQL 페일오버, 프라이머리 다운, DB 이중화, 데이터베이스 고가용성, 스탠바이 DB, DB 자동 승격, DB가 죽으면, DB 자동 페일오버, DB가 단일 장애점, DB 마스터 서버 장애, 데이터베이스 다중화, 복제로 가용성 향상"
