@@ -35,14 +35,26 @@ COLD static uint32_t back_open(struct world *world, uint32_t id, uint32_t front,
     return back;
 }
 
+/* HAProxy's default of `http-reuse safe` sends a client connection's first request on a new
+ * connection. If a reused one breaks, a browser repeats only the later requests by itself. */
+static bool back_may_be_reused(const struct world *world, uint32_t id, const struct front *front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    if (balancer_is_tcp(world, id))
+        return false;
+    if (front->connection != 0)
+        front = front_at(world, b, front->connection);
+    return (front->flags & FRONT_KEPT) != 0 || b->nginx.is_active;
+}
+
 uint32_t back_take(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     uint32_t server = f->server;
-    uint32_t back = balancer_is_tcp(world, id)
-                        ? 0
-                        : idle_take(idle_links(world, b), &b->backends[server - 1].idle);
+    uint32_t back = 0;
+    if (back_may_be_reused(world, id, f))
+        back = idle_take(idle_links(world, b), &b->backends[server - 1].idle);
     if (back != 0) {
         struct back *k = back_at(world, b, back);
         b->idle_backs--;
@@ -181,6 +193,12 @@ void back_rest(struct world *world, uint32_t id, uint32_t back)
         return;
     }
     struct backend *backend = &b->backends[k->server - 1];
+    /* HAProxy resets a new connection that its pool does not need, so it leaves no TIME_WAIT. */
+    if (k->requests == 1 && !b->nginx.is_active && backend->idle != 0 &&
+        b->idle_backs > b->open_backs - b->idle_backs) {
+        back_drop(world, id, back, true);
+        return;
+    }
     backend->current--;
     if (b->queued != 0)
         front_queue_moves(world, id);

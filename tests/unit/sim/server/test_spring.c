@@ -95,14 +95,15 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
 static void each_client_throws_its_own_exception(void **state)
 {
     static const char *const rows[][3] = {
-        {"calls=redis retryAttempts=1", "kill redis",
+        {"calls=redis redis_client=pool retryAttempts=1", "kill redis",
          "Unable to connect to Redis server: data/10.0.0.3:6379"},
-        {"route=login retryAttempts=1", "set redis min-replicas-to-write=1",
+        {"route=login redis_client=pool retryAttempts=1", "set redis min-replicas-to-write=1",
          "RedisNoReplicasException: NOREPLICAS"},
-        {"route=login retryAttempts=1", "set redis maxmemory=100kb",
+        {"route=login redis_client=pool retryAttempts=1", "set redis maxmemory=100kb",
          "RedisOutOfMemoryException: command not allowed"},
         {"",
-         "add server api on data port=81 stack=webflux calls=redis\nset app calls=api\nkill redis",
+         "add server api on data port=81 stack=webflux calls=redis redis_client=pool\nset app "
+         "calls=api\nkill redis",
          "HttpServerErrorException$InternalServerError: 500 Internal Server Error on GET request "
          "for \"http://data:81/\""}};
     (void)state;
@@ -132,13 +133,13 @@ static void an_http_client_says_how_its_call_failed(void **state)
          "WebClientRequestException: recvAddress(..) failed with error(-104): Connection reset"},
         {"webflux", "set api external=5s", "", "Caused by: io.netty.handler.timeout.ReadTimeout"},
         {"webflux", "power-cut data", "", "connection timed out after 1000 ms: data/10.0.0.3:81"},
-        {"webflux", "set api calls=redis\nkill redis", "",
+        {"webflux", "set api calls=redis redis_client=pool\nkill redis", "",
          "WebClientResponseException$InternalServerError: 500 Internal Server Error from GET "
          "http://data:81/"}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char settings[120];
-        text_printf(&TEXT(settings), "stack=%s", rows[i][0]);
+        text_printf(&TEXT(settings), "stack=%s calls_timeout=1s", rows[i][0]);
         struct world *world = open_app(settings);
         run_lines(world, "add server api on data port=81 stack=tomcat\nset app calls=api");
         run_lines(world, rows[i][1]);
