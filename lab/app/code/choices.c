@@ -113,6 +113,14 @@ static const struct words index_labels[] = {{{"Add an index", "인덱스 추가"
 
 #define ROW_LOCK_FLAGS (STEP_FOR_UPDATE | STEP_FOR_SHARE | STEP_SKIP_LOCKED | STEP_NO_KEY)
 
+static bool any_server_has_open_in_view(const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (setting_is(world, id, "open-in-view", "yes"))
+            return true;
+    return false;
+}
+
 /* Double-checked locking repeats a locked read and its `return` before the lock.  The copy also
  * precedes `begin`, because inside the transaction it would take the snapshot too early. */
 static void offer_early_check(struct offer *offer)
@@ -130,8 +138,15 @@ static void offer_early_check(struct offer *offer)
         next->condition.left.type != TERM_VARIABLE)
         return;
     struct text to = add_choice(offer, "Check before locking, too", "락을 잡기 전에도 확인");
-    offer->line->step.flags &= (uint16_t)~ROW_LOCK_FLAGS;
     offer->line->text = 0;
+    /* Otherwise the locked read would return the entity that the early check has loaded. */
+    if (any_server_has_open_in_view(subject->world)) {
+        char locked_read[ROUTE_LINE_BYTES] = "";
+        offer->line->step.flags |= STEP_REFRESH;
+        route_print_line(&TEXT(locked_read), subject->world, &offer->draft, subject->line);
+        code_append_edit(&to, subject, CODE_REPLACING, locked_read);
+    }
+    offer->line->step.flags &= (uint16_t) ~(ROW_LOCK_FLAGS | STEP_REFRESH);
     text_printf(&to, "edit %s add \"", code_route_name(subject));
     route_print_line(&to, subject->world, &offer->draft, subject->line);
     text_add(&to, "; ");

@@ -56,17 +56,13 @@ static bool meets_bound(const struct pair *setting, enum rule rule)
 {
     char bound_text[SETTING_BYTES] = "";
     const struct world_comparison *comparison = setting->comparison;
-    uint64_t baseline =
-        setting->baseline
-            ? parameter_max_value(comparison->given, setting->baseline, setting->baseline_parameter)
-            : UINT64_MAX;
     uint64_t bound = default_value(setting->row),
              value = parameter_max_value(comparison->design, setting->id, setting->parameter);
-    /* A value that `set NAME stack=` leaves over from the previous stack is also allowed. */
-    if (is_set_explicitly(setting) ||
-        (!design_preset(comparison->design, setting->id, setting->parameter, &bound) &&
-         rule == RULE_NO_LESS && baseline < bound))
-        bound = baseline;
+    if (is_set_explicitly(setting))
+        bound =
+            parameter_max_value(comparison->given, setting->baseline, setting->baseline_parameter);
+    else
+        design_preset(comparison->design, setting->id, setting->parameter, &bound);
     if (rule == RULE_NO_LESS ? value >= bound : value <= bound)
         return true;
     value_add_exact(&TEXT(bound_text), bound, setting->row->unit, setting->row->named);

@@ -231,7 +231,6 @@ static void build_chat(struct lab *lab, int design_number)
         add(lab, "Another web", "New host");
     } else {
         change(lab, "lb", "ip_local_port_range", "1024");
-        change(lab, "chat", "redis_client", "lettuce");
     }
     reconnect_gradually(lab, "people");
 }

@@ -255,6 +255,9 @@ static void a_design_cannot_change_the_fixed_components(void **state)
         {PASSING_DESIGN "set shop gc=none", "requires shop.gc"},
         {PASSING_DESIGN "add server two on web stack=netty sessions=hub",
          "requires two.service to be"},
+        {PASSING_DESIGN "add server two on web stack=netty service=2ms sessions=hub",
+         "requires two.startup to be 1s"},
+        {PASSING_DESIGN "set shop stack=node startup=0s", "requires shop.startup to be 1s"},
         {PASSING_DESIGN "add balancer lb on web to=shop request_cost=1us",
          "requires lb.request_cost to be"},
         {PASSING_DESIGN "set web fsync=1us", "requires web.fsync to be"},
@@ -278,13 +281,37 @@ static void a_design_cannot_change_the_fixed_components(void **state)
            "add client people on phones to=shop op=ws connections=20\n"
 #define CHAT_TRIAL "```lab trial \"Idle\"\nrun 2s\nneed \"No zlib\" shop.native_memory == 0\n```\n"
 
-static void a_design_inherits_the_clients_compression_setting(void **state)
+static void a_design_may_change_the_stack_but_not_its_costs(void **state)
+{
+    (void)state;
+    static const char *const stacks[] = {"webflux", "stomp", "netty", "node", "custom"};
+    write_brief_file("world.lab", CHAT);
+    struct brief *chat = brief_open(folder, LANGUAGE_EN, &TEXT(said));
+    write_complete_brief();
+    assert_non_null(chat);
+    for (size_t i = 0; i < sizeof stacks / sizeof *stacks; i++) {
+        char design[1024] = "";
+        text_printf(&TEXT(design), CHAT "set shop stack=%s\n", stacks[i]);
+        if (!brief_allows(chat, design, LANGUAGE_EN, &TEXT(said)))
+            fail_msg("%s: %s", stacks[i], said);
+    }
+    assert_false(
+        brief_allows(chat, CHAT "set shop stack=webflux startup=0s", LANGUAGE_EN, &TEXT(said)));
+    assert_output_has("requires shop.startup to be 10s");
+    brief_close(chat);
+
+    /* The startup time that the brief states belongs to the app, so it outlives the stack. */
+    if (!brief_allows(brief, PASSING_DESIGN "set shop stack=node", LANGUAGE_EN, &TEXT(said)))
+        fail_msg("%s", said);
+}
+
+static void only_the_server_can_turn_compression_off(void **state)
 {
     (void)state;
     const struct brief_options options = {.jobs = 1};
     write_brief_file("en.md", FRONT_MATTER PROSE CHAT_TRIAL);
     write_brief_file("ko.md", FRONT_MATTER PROSE CHAT_TRIAL);
-    write_brief_file("world.lab", CHAT "set people permessage-deflate=yes\n");
+    write_brief_file("world.lab", CHAT);
     struct brief *chat = brief_open(folder, LANGUAGE_EN, &TEXT(said));
     write_complete_brief();
     assert_non_null(chat);
@@ -381,7 +408,8 @@ int main(void)
         cmocka_unit_test(valid_designs_pass_with_any_component_names),
         cmocka_unit_test(too_much_hardware_does_not_pass),
         cmocka_unit_test(a_design_cannot_change_the_fixed_components),
-        cmocka_unit_test(a_design_inherits_the_clients_compression_setting),
+        cmocka_unit_test(a_design_may_change_the_stack_but_not_its_costs),
+        cmocka_unit_test(only_the_server_can_turn_compression_off),
         cmocka_unit_test(check_reports_mistakes_in_a_brief)};
     return cmocka_run_group_tests(tests, begin, end);
 }
