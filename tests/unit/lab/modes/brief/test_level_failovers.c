@@ -20,8 +20,8 @@ static const char world[] =
     "add sentinel s1 on two watch=redis quorum=1 down-after-milliseconds=6000\n"
     "add mysql db on one\n"
     "add server web on two\n"
-    "add balancer lb-2 on two to=web program=nginx check=no\n"
-    "add balancer lb on one to=web program=nginx check=no standby=lb-2\n"
+    "add balancer lb-2 on two to=web program=nginx\n"
+    "add balancer lb on one to=web program=nginx standby=lb-2\n"
     "add client users on phones to=lb op=http rate=5/s timeout=1s\n";
 
 static const char replica[] = "if fix: add mysql db-2 on two replicaof=db read_only=yes\n"
