@@ -97,6 +97,34 @@ bool call_connection_assign(struct world *world, uint32_t id, uint32_t index, ui
     return request_send(world, id, index, result);
 }
 
+/* Reactor Netty lends its oldest idle connection first, and the other pools their newest. */
+static inline void connection_put_idle(struct world *world, uint32_t id, struct call_target *target,
+                                       uint32_t index)
+{
+    const struct row_links links = call_connection_links(world, id);
+    if (target->first_idle == 0) {
+        idle_put(links, &target->first_idle, index);
+        target->last_idle = index;
+    } else if (calls_of(world, id)->uses_web_client &&
+               !call_connection_at(world, id, index)->is_redis) {
+        idle_put(links, row_link(links, target->last_idle), index);
+        target->last_idle = index;
+    } else {
+        idle_put(links, &target->first_idle, index);
+    }
+}
+
+static void connection_forget_idle(struct world *world, uint32_t id, struct call_target *target,
+                                   uint32_t index)
+{
+    const struct row_links links = call_connection_links(world, id);
+    idle_forget(links, &target->first_idle, index);
+    if (target->last_idle != index)
+        return;
+    for (uint32_t other = target->first_idle; other != 0; other = *row_link(links, other))
+        target->last_idle = other;
+}
+
 COLD void call_connection_close(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
@@ -104,7 +132,7 @@ COLD void call_connection_close(struct world *world, uint32_t id, uint32_t index
     if (connection->connector.socket != 0)
         tcp_close(world, connection->connector.socket, id);
     if (connection->state == CONNECTION_IS_IDLE)
-        idle_forget(call_connection_links(world, id), &target->first_idle, index);
+        connection_forget_idle(world, id, target, index);
     if (!connection->dedicated) {
         adjust_connection_count(world, target, connection->node, -1);
         busy_time_add(&target->busy, world->now_ns, -(connection->call != 0));
@@ -121,7 +149,7 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
         call_connection_close(world, id, index);
         return;
     }
-    idle_put(call_connection_links(world, id), &target->first_idle, index);
+    connection_put_idle(world, id, target, index);
     busy_time_add(&target->busy, world->now_ns, -1);
     connection->call = 0;
     connection->state = CONNECTION_IS_IDLE;

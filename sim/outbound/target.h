@@ -64,6 +64,7 @@ struct call_target {
     uint32_t next_waiting;
     /* The number of connections, and the most recently used idle connection. */
     uint32_t connection_count, first_idle;
+    uint32_t last_idle;  /* It is valid only for an HTTP target whose first_idle is not 0. */
     uint32_t gate;       /* The gate in sim/resilience, or 0 until it is needed. */
     uint16_t is_waiting; /* Set while it is in the list at calls.waiting. */
     uint16_t is_reserved;
