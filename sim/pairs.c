@@ -251,8 +251,24 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
     return true;
 }
 
+/* Only Redisson has these two settings, and it uses a pool of connections. */
+static void select_redisson(const struct kind *kind, struct pairs *pairs)
+{
+    static const char *const settings[] = {"retryAttempts", "readMode"};
+    const int client = parameter_find(kind, "redis_client");
+    for (size_t i = 0; i < sizeof settings / sizeof *settings && !pairs->given[client]; i++) {
+        const int setting = parameter_find(kind, settings[i]);
+        if (pairs->given[setting] && !pairs->unset[setting]) {
+            pairs->given[client] = true;
+            pairs->values[client] = 0;
+        }
+    }
+}
+
 void pairs_preset(const struct kind *kind, struct pairs *pairs)
 {
+    if (kind == catalog[KIND_SERVER] || kind == catalog[KIND_WORKER])
+        select_redisson(kind, pairs);
     for (const struct preset *row = kind->presets; row && row->choice != 0; row++) {
         if (!pairs->given[row->parameter] || pairs->values[row->parameter] != row->choice ||
             (pairs->given[row->sets] && !pairs->unset[row->sets]))

@@ -95,11 +95,11 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
 static void each_client_throws_its_own_exception(void **state)
 {
     static const char *const rows[][3] = {
-        {"calls=redis redis_client=pool retryAttempts=1", "kill redis",
+        {"calls=redis retryAttempts=1", "kill redis",
          "Unable to connect to Redis server: data/10.0.0.3:6379"},
-        {"route=login redis_client=pool retryAttempts=1", "set redis min-replicas-to-write=1",
+        {"route=login retryAttempts=1", "set redis min-replicas-to-write=1",
          "RedisNoReplicasException: NOREPLICAS"},
-        {"route=login redis_client=pool retryAttempts=1", "set redis maxmemory=100kb",
+        {"route=login retryAttempts=1", "set redis maxmemory=100kb",
          "RedisOutOfMemoryException: command not allowed"},
         {"",
          "add server api on data port=81 stack=webflux calls=redis redis_client=pool\nset app "
