@@ -1,5 +1,6 @@
 """The table of Redis persistence, on a real Redis with the settings and the writes of each cell's script."""
 import asyncio
+import base64
 import math
 import random
 import shutil
@@ -17,6 +18,8 @@ from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
 RESTARTS = 5
 KEY_SAMPLE = 10_000
+# Like DEBUG POPULATE, this bypasses the AOF, but its values are not zeros, which a snapshot would compress to almost nothing.
+POPULATE = "redis.set_repl(redis.REPL_NONE) for i = 1, ARGV[2] do redis.call('SET', ARGV[1] .. i, ARGV[3]) end"
 # strace could inject this delay too, but it would also slow a snapshot down by seconds.
 SLOW_FDATASYNC = """#include <sys/syscall.h>
 #include <unistd.h>
@@ -32,13 +35,17 @@ def load_existing_data(redis: Redis, script: Script) -> None:
     """Fills Redis to the size of the script's dataset, and saves that in the files that the script uses."""
     settings = script.of_kind("store")[0].settings
     size = int(quantity(settings["dataset_value"]))
-    # The lab does not compress this table's snapshots, and DEBUG POPULATE writes zeros.
-    redis.call("CONFIG SET rdbcompression no")
-    redis.call(f"DEBUG POPULATE {KEY_SAMPLE} sample {size}")
+    # Redis compresses each value on its own, and its LZF cannot shorten random Base64.
+    value = base64.b64encode(random.Random(size).randbytes(size)).decode()[:size]
+
+    def populate(prefix: str, count: int) -> None:
+        redis.call(f'EVAL "{POPULATE}" 0 {prefix} {count} {value}')
+
+    populate("sample:", KEY_SAMPLE)
     before = int(redis.info("used_memory"))
-    redis.call(f"DEBUG POPULATE {KEY_SAMPLE} data {size}")
+    populate("data:", KEY_SAMPLE)
     bytes_per_key = (int(redis.info("used_memory")) - before) / KEY_SAMPLE
-    redis.call(f"DEBUG POPULATE {round(quantity(settings['dataset']) / bytes_per_key) - KEY_SAMPLE} data {size}")
+    populate("data:", round(quantity(settings["dataset"]) / bytes_per_key) - KEY_SAMPLE)
     if settings.get("appendonly") == "yes":
         redis.call("BGREWRITEAOF")
         redis.wait_for_rewrite()

@@ -35,8 +35,10 @@ class StoredChat:
         self.chat = PastedChat(workspace, read_blocks(program, *BLOCKS), self.redis, mysql)
         self.servers = {name: self.chat.start_server() for name in "ab"}
         self._deploying = threading.Lock()
-        lines = [f"server {name} {LOOPBACK}:{server.port} check" for name, server in self.servers.items()]
-        self.proxy = HaProxy(workspace, "\n".join(["backend chat", "balance roundrobin", "option redispatch 1", *lines]), max_connections=1000)
+        # These are the settings of the balancer in two-servers.lab.
+        lines = ["backend chat", "balance roundrobin", "option redispatch 1", "timeout connect 1s", "timeout tunnel 1h"]
+        lines += [f"server {name} {LOOPBACK}:{server.port} check" for name, server in self.servers.items()]
+        self.proxy = HaProxy(workspace, "\n".join(lines), max_connections=1000)
 
     def play(self, script: Script) -> Deliveries:
         """Plays the script's load and restarts in empty rooms, and counts the deliveries of stored messages that were missed or late."""
