@@ -59,12 +59,12 @@
   en:
     question: "Does @Cacheable fall back to the database when Redis is down?"
     conclusion: "By default, `@Cacheable` throws instead of querying the database while Redis is down, and each read can first wait for Lettuce's 60 s command timeout."
-    fix: "Return a `LoggingCacheErrorHandler` from a `CachingConfigurer`, set `spring.data.redis.timeout=500ms`, and check that the database can carry the misses."
+    fix: "Return a `LoggingCacheErrorHandler` from a `CachingConfigurer`, set `spring.data.redis.timeout=500ms` and `spring.jpa.open-in-view=false`, and check that the database can carry the misses."
     words: "CacheErrorHandler, cache fallback, @Cacheable throws, REJECT_COMMANDS, Redis outage with @Cacheable"
   ko:
     question: "Redis가 다운되면 @Cacheable은 DB 조회로 넘어가나요?"
     conclusion: "기본 설정의 `@Cacheable`은 Redis가 다운되면 DB를 조회하지 않고 예외를 던지며, 그 전에 Lettuce의 명령 타임아웃인 60초를 기다릴 수 있습니다."
-    fix: "`CachingConfigurer`에 `LoggingCacheErrorHandler`를 등록하고 `spring.data.redis.timeout=500ms`를 설정한 뒤, DB가 캐시 미스를 감당하는지 확인하세요."
+    fix: "`CachingConfigurer`에 `LoggingCacheErrorHandler`를 등록하고 `spring.data.redis.timeout=500ms`와 `spring.jpa.open-in-view=false`를 설정한 뒤, DB가 캐시 미스를 감당하는지 확인하세요."
     words: "CacheErrorHandler, 캐시 폴백, @Cacheable 예외, REJECT_COMMANDS, 레디스가 죽으면 DB에서 읽기"
 
 - id: cacheable-sync
