@@ -261,7 +261,7 @@ const struct path *path_list_topics(const struct model *model)
     const struct topics *topics = home_of(model)->topics;
     const struct path_items *list = path_list_items(model);
     path->topic_count = 0;
-    /* An experiment that only an older `experiments/order` lists is a topic of its own. */
+    /* An experiment that `was=` names in a topic without a story is a topic of its own. */
     for (uint32_t i = 0; i < list->story_count; i++) {
         if (list->items[i].topic)
             continue;

@@ -33,7 +33,7 @@ static bool resolve_path_item(struct path_item *item, const struct model *model,
     return true;
 }
 
-/* An experiment that only an older `experiments/order` lists has no entry. */
+/* An experiment that `was=` names in a topic without a story has no entry. */
 static struct path_item make_story_item(const struct model *model, int index)
 {
     const struct topics *topics = home_of(model)->topics;

@@ -28,4 +28,6 @@ def broker_crashes(workspace: Workspace, table: Table) -> list[Measured]:
         delays.append(f"{delay_ns / 1e6:.1f} ms")
         downtimes.append(f"{down_ms / 1000:.1f} s")
     note = f"down for {', '.join(downtimes)}; on loopback and cold JVMs, publish to listener took {', '.join(delays)}"
-    return [Measured("broker", missed, noise=RECONNECT_S * rate * int(users["room"]), note=note)]
+    noise = RECONNECT_S * rate * int(users["room"])
+    # Each server's buffered publishes race each server's new subscription, so real runs put Redis on either side of RabbitMQ.
+    return [Measured("broker", {option: missed[option] for option in (other, "kafka")}, noise=noise, note=note) for other in ("redis", "rabbitmq")]

@@ -99,8 +99,7 @@ static void a_stopped_client_fails_what_it_never_sent(void **state)
 
 static void audit_record(void *audit, struct world *world, const struct record *record)
 {
-    (void)world;
-    request_audit_record(audit, record);
+    request_audit_record(audit, world, record);
 }
 
 static void the_totals_match_an_independent_count(void **state)

@@ -367,8 +367,7 @@ static void ignore_pointless_command(void *user, const struct command *command,
 static void audit_record(void *audit, int variant, struct world *world, const struct record *record)
 {
     (void)variant;
-    (void)world;
-    request_audit_record(audit, record);
+    request_audit_record(audit, world, record);
 }
 
 static void play_state(struct random_state *state, const struct experiment *experiment)

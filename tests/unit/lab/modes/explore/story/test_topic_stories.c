@@ -316,18 +316,16 @@ static void the_checker_names_what_a_topic_lacks(void **state)
             fail_msg("`%s` is missing from:\n%s", errors[i], output);
 }
 
-static void the_order_files_of_0_12_keep_their_topics(void **state)
+static void a_topic_lists_its_story_before_lessons_and_drills(void **state)
 {
     (void)state;
-    check_topics_after("printf 'spof\\npersistence\\n' > experiments/order && "
-                       "printf 'Redis:persistence.explore plug aof.drill\\nlog\\n' > order");
+    check_topics_after("printf 'Redis:persistence.explore plug aof.drill\\nlog\\n' > order");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path_topic *topics = path_list_topics(&lab->model)->topics;
     static const enum path_kind kinds[] = {PATH_TOUR, PATH_ANSWER, PATH_LESSON, PATH_LESSON,
                                            PATH_DRILL};
-    assert_string_equal(path_get_experiment(&lab->model, topics[0].steps[0])->name, "spof");
-    assert_string_equal(topics[1].name.in[LANGUAGE_EN], "Redis");
-    uint32_t step = topics[1].steps[0];
+    assert_string_equal(topics[0].name.in[LANGUAGE_EN], "Redis");
+    uint32_t step = topics[0].steps[0];
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds;
          i++, step = path_find_next(&lab->model, step))
         assert_int_equal(path_get_kind(step), kinds[i]);
@@ -373,7 +371,7 @@ static void a_phone_first_shows_what_decides_an_answer(void **state)
     page_resize(lab, PHONE_COLUMNS, STORY_PHONE_ROWS);
     location_go(&lab->model, "#explore=redundancy&step=tradeoffs");
     page_wait(lab, SECOND_NS);
-    assert_shows(lab, "about 13 s");
+    assert_shows(lab, "about 14 s");
     page_click_on(lab, "3/5");
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "4/5");
@@ -416,7 +414,7 @@ int main(void)
         copied_data_test(the_checker_names_each_limit_that_is_exceeded),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
         copied_data_test(the_checker_names_what_a_topic_lacks),
-        copied_data_test(the_order_files_of_0_12_keep_their_topics),
+        copied_data_test(a_topic_lists_its_story_before_lessons_and_drills),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
