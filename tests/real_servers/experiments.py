@@ -8,14 +8,14 @@ from pathlib import Path
 from lessons import Line
 
 REAL = re.compile(r'\sreal=(?:"((?:[^"\\]|\\.)*)"|(\S+))')
-EARLIER = re.compile(r"^tradeoffs include \S+ (\S+) earlier\b", re.M)
+INCLUDED = re.compile(r"^tradeoffs include \S+ (\S+\.lab)\b", re.M)
 
 
 def read_real_strings(root: Path) -> dict[str, Line]:
     strings = {}
     folder = root / "lessons/experiments"
     paths = sorted(folder.glob("*.lab"))
-    for path in paths + [folder / name for path in paths for name in EARLIER.findall(path.read_text(encoding="utf-8"))]:
+    for path in paths + [folder / name for path in paths for name in INCLUDED.findall(path.read_text(encoding="utf-8"))]:
         setting = ""
         for number, line in enumerate(path.read_text(encoding="utf-8").split("\n"), 1):
             words = line.split()

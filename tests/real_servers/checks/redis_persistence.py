@@ -195,7 +195,8 @@ def repairing_the_aof_truncates_it_at_the_damage(workspace: Workspace, block: st
     expect_equal(redis.keys(), 24, "keys after the repair")
 
 
-@check("persistence.lab persistence=none", "cache-dies.lab persistence=none", lesson="01")
+@check("persistence.lab persistence=none", "cache-dies.lab persistence=none", "questions/size.lab persistence=none",
+       lesson="01")
 def without_persistence_even_a_clean_restart_loses_everything(workspace: Workspace, *settings: str) -> None:
     for setting in {"", *settings}:
         redis = Redis(workspace, setting)

@@ -41,6 +41,22 @@ class TransactionRowsTest {
         assertThat(shop.committedNotes()).isEqualTo(2).isEqualTo(steps.run("5s").metric("notes.rows"));
     }
 
+    // routes row: `@Transactional(readOnly = true)`
+    @Test
+    void aReadOnlyTransactionAddsFourRoundTrips() {
+        // HikariCP lends a thread the connection that it returned last, so all three calls use one session.
+        int before = setStatements();
+        methods.readOnly(() -> shop.coupons.findById(1L));
+        int added = setStatements() - before;
+
+        Lab lab = new Steps().with("set network latency=50ms")
+            .send(2, 1, "plain", "begin; select coupons 1; commit")
+            .send(4, 1, "read", "begin read-only; select coupons 1; commit").run("8s");
+        assertThat(added).isEqualTo(4);
+        assertThat(Math.round((lab.metric("read.latency_max") - lab.metric("plain.latency_max")) / 100e6))
+            .isEqualTo(added);
+    }
+
     // routes row: `@Transactional(isolation = SERIALIZABLE)`
     @Test
     void twoReadersDeadlockWhenTheyWrite() {
@@ -196,9 +212,12 @@ class TransactionRowsTest {
             methods.transactional(shop::saveNote);
             inUse.set(shop.connectionsInUse());
         });
-        Lab lab = new Steps().with("set shop open-in-view=yes")
-            .send(2, 1, "r", "begin; insert notes; commit; sleep 2s").run("3s");
+        Lab lab = new Steps().send(2, 1, "r", "begin; insert notes; commit; sleep 2s").run("3s");
         assertThat(lab.metric("shop.pool_active")).isOne().isEqualTo(inUse.get());
+    }
+
+    private int setStatements() {
+        return shop.jdbc.queryForObject("show session status like 'Com_set_option'", (row, number) -> row.getInt(2));
     }
 
     private void takeSeat(CountDownLatch read) {
