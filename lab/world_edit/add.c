@@ -210,6 +210,9 @@ static const char *plan_second_tier(struct plan *plan, uint32_t server)
         if (*value)
             pair_append(&text, keys[i], value);
     }
+    if (*setting_text(world, server, "cache") &&
+        setting_is(world, server, "cache_error_handler", "yes"))
+        pair_append(&text, "cache_error_handler", "yes");
     const char *api = plan_web_server(plan, "api", settings);
     redirect_peer_calls(plan, server, api, NULL, NULL);
     return api;

@@ -213,10 +213,38 @@ static const char *find_or_add_balancer(struct plan *plan, uint32_t server)
 
 /* --- Caller-side mitigations ------------------------------------------------------------------ */
 
+/* Appends a calls_timeout of 1 s for each HTTP call, or nothing if the caller makes none. */
+static void append_http_timeouts(struct text *pairs, const struct world *world, uint32_t caller)
+{
+    char list[LIST_BYTES] = "";
+    struct text timeouts = TEXT(list);
+    struct callees calls;
+    bool has_http = false;
+    callees_read(&calls, world, caller);
+    for (unsigned i = 0; i < calls.count; i++) {
+        uint32_t callee = component_find(world, calls.entries[i].name);
+        if (is_kind(world, callee, KIND_BALANCER))
+            callee = first_target_of(world, callee);
+        const bool is_http = is_kind(world, callee, KIND_SERVER);
+        text_printf(&timeouts, "%s%s", i ? "," : "", is_http ? "1s" : "default");
+        has_http |= is_http;
+    }
+    if (has_http)
+        pair_append(pairs, "calls_timeout", list);
+}
+
+/* An HTTP call without a timeout never fails while its server hangs, so the breaker would stay
+ * closed. */
 static void plan_circuit_breaker(struct plan *plan, uint32_t chosen)
 {
-    plan_setting_for_peers(plan, choose_caller(plan, chosen, is_caller), "breaker", "yes",
-                           " waitDurationInOpenState=5s");
+    const struct world *world = plan->world;
+    const uint32_t caller = choose_caller(plan, chosen, is_caller);
+    char settings[LIST_BYTES] = "";
+    struct text text = TEXT(settings);
+    text_add(&text, " waitDurationInOpenState=5s");
+    if (caller && setting_is(world, caller, "calls_timeout", "default"))
+        append_http_timeouts(&text, world, caller);
+    plan_setting_for_peers(plan, caller, "breaker", "yes", settings);
 }
 
 static void plan_rate_limiter(struct plan *plan, uint32_t chosen)
@@ -285,9 +313,9 @@ static void plan_redis_timeout(struct plan *plan, uint32_t chosen)
                     is_redis ? "200ms" : calls.entries[i].values[CALL_TIMEOUT]);
         has_redis |= is_redis;
     }
-    has_redis &= !*setting_text(world, caller, "cache");
-    plan_setting_for_peers(plan, caller, lettuce_timeout_key(world, caller),
-                           has_redis ? list : "200ms", "");
+    const char *key = lettuce_timeout_key(world, caller);
+    const bool is_list = has_redis && strcmp(key, "calls_timeout") == 0;
+    plan_setting_for_peers(plan, caller, key, is_list ? list : "200ms", "");
 }
 
 static void plan_follow_failover(struct plan *plan, uint32_t chosen)

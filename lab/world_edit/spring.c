@@ -18,7 +18,8 @@ enum {
     USES_JPA = 32,       /* It is a blocking server with a database, and without read_from. */
     USES_KAFKA = 64,     /* It is a Kafka listener whose calls can fail. */
     USES_RABBITMQ = 128, /* It is a RabbitMQ listener whose calls can fail. */
-    USES_BUS = 256
+    USES_BUS = 256,
+    USES_DATA = 512 /* It calls something other than an HTTP server. */
 };
 
 /* Each of these settings has an effect only with its backend. */
@@ -34,9 +35,11 @@ static const struct {
                         {USES_CLUSTER, "cluster.refresh.adaptive"},
                         {USES_CLUSTER, "cluster.refresh.period"},
                         {USES_CACHE, "cache_timeout"},
+                        {USES_CACHE, "cache_error_handler"},
+                        {USES_REDIS | USES_BUS, "redis_timeout"},
                         {USES_CALLS | USES_BUS, "calls_timeout"},
-                        {USES_CALLS, "calls_op"},
-                        {USES_CALLS, "calls_keys"}};
+                        {USES_DATA, "calls_op"},
+                        {USES_DATA, "calls_keys"}};
 
 /* A component as it will be after a plan. */
 struct planned {
@@ -135,7 +138,7 @@ static unsigned backends_used(const struct planned *planned)
     bool publishes = referenced_kinds(planned, "publish", &ignored) ||
                      referenced_kinds(planned, "bus", &ignored);
     return (all ? USES_CALLS : 0U) | (publishes ? USES_BUS : 0U) | (cache ? USES_CACHE : 0U) |
-           (has_jpa ? USES_JPA : 0U) |
+           (has_jpa ? USES_JPA : 0U) | (all & ~(UINT64_C(1) << KIND_SERVER) ? USES_DATA : 0U) |
            (has_sentinel || has_kind(all | cache, KIND_STORE) ? USES_REDIS : 0U) |
            (has_sentinel ? USES_SENTINEL : 0U) | (is_cluster ? USES_CLUSTER : 0U) |
            (has_kind(from, KIND_KAFKA) ? USES_KAFKA : 0U) | (requeues ? USES_RABBITMQ : 0U);
@@ -270,7 +273,9 @@ bool uses_lettuce(const struct world *world, uint32_t id)
 
 const char *lettuce_timeout_key(const struct world *world, uint32_t id)
 {
-    if (runs_routes(world, id) && *setting_text(world, id, "bus"))
+    /* The list in calls_timeout has no entry for the bus or the sessions. */
+    if (*setting_text(world, id, "bus") ||
+        component_named(world, setting_text(world, id, "sessions"), 0))
         return "redis_timeout";
     return *setting_text(world, id, "cache") ? "cache_timeout" : "calls_timeout";
 }
@@ -291,6 +296,8 @@ unsigned spring_edits(const struct world *world, uint32_t id, struct edit edits[
             (struct edit){lettuce_timeout_key(world, id), {"200ms", "1s", "5s", "1min"}};
     if (id && lettuce_failover_edit(world, id))
         edits[count++] = *lettuce_failover_edit(world, id);
+    if (backends_used_now(world, id) & USES_CACHE)
+        edits[count++] = (struct edit){"cache_error_handler", {"no", "yes"}};
     if (backends_used_now(world, id) & USES_JPA)
         edits[count++] = (struct edit){"open-in-view", {"yes", "no"}};
     return count;

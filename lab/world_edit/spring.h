@@ -18,7 +18,7 @@ const char *lettuce_timeout_key(const struct world *world, uint32_t id);
  * It returns NULL unless the component reaches Sentinels or a Redis Cluster through Lettuce. */
 const struct edit *lettuce_failover_edit(const struct world *world, uint32_t id);
 
-#define SPRING_EDITS_MAX 3
+#define SPRING_EDITS_MAX 4
 /* Lists the Spring settings that affect the component, and returns their number. */
 unsigned spring_edits(const struct world *world, uint32_t id, struct edit edits[SPRING_EDITS_MAX]);
 

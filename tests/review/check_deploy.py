@@ -243,7 +243,7 @@ spec: {scaleTargetRef: {name: web}, maxReplicas: 4, targetCPUUtilizationPercenta
   edge: {{image: "nginx:{tag}", volumes: ["./a.conf:/etc/nginx/conf.d/a.conf"]}}
   api: {{image: api}}
 """, "a.conf": conf})["edge"]
-        if " keepalive=no " not in line:
+        if " keepalive=yes " in line:
             return None
         return "balancer" if " close=balancer " in line else "server"
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Imports small projects and checks which settings reach the app.  Usage: check_properties.py OUTAGE"""
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -52,18 +53,18 @@ def review(files: dict[str, str]) -> str:
 class Properties(unittest.TestCase):
     def test_version_in_each_build_tool(self) -> None:
         for name, text in {
-            "build.gradle": "// id 'org.springframework.boot' version '2.1.0'\n" + gradle("3.4.1"),
-            "gradle.properties": "mybatisSpringBootVersion=2.3.0\nspringBootVersion=3.4.1\n",
-            "gradle/libs.versions.toml": '[versions]\nspring-boot = "3.4.1"\n',
-            "pom.xml": "<artifactId>spring-boot-starter-parent</artifactId>\n<version>3.4.1</version>",
+            "build.gradle": "// id 'org.springframework.boot' version '3.5.0'\n" + gradle("3.3.1"),
+            "gradle.properties": "mybatisSpringBootVersion=3.5.0\nspringBootVersion=3.3.1\n",
+            "gradle/libs.versions.toml": '[versions]\nspring-boot = "3.3.1"\n',
+            "pom.xml": "<artifactId>spring-boot-starter-parent</artifactId>\n<version>3.3.1</version>",
         }.items():
             with self.subTest(name):
-                self.assertEqual(server(spring("") | {"build.gradle": "", name: text}).get("shutdown"), "graceful")
-        self.assertNotIn("shutdown", server(spring("")))
+                self.assertEqual(server(spring("") | {"build.gradle": "", name: text}).get("shutdown"), "immediate")
+        self.assertNotIn("shutdown", server(spring("", "3.4.1")))
 
     def test_keys_of_other_versions(self) -> None:
         old = "spring.data.redis.host=r\nspring.redis.timeout=200ms\nserver.tomcat.max-threads=50\n"
-        self.assertEqual(server(spring(old) | REDIS)["calls_timeout"], "1min")
+        self.assertNotIn("calls_timeout", server(spring(old) | REDIS))
         self.assertNotIn("maxThreads", server(spring(old)))
         self.assertEqual(server(spring(old, "2.2.0") | REDIS)["calls_timeout"], "200ms")
         self.assertEqual(server(spring(old, "2.2.0"))["maxThreads"], "50")
@@ -124,7 +125,12 @@ class Properties(unittest.TestCase):
             ("environment: {JAVA_TOOL_OPTIONS: -Xmx900m}", "java -Xmx200m -Xmx300m -jar a.jar", "300MiB"),
         ]:
             with self.subTest(settings=settings, start=start):
-                self.assertEqual(server(spring("") | container(settings, start))["heap"], heap)
+                files = spring("") | container(settings, start)
+                self.assertEqual(server(files, "--one-host")["heap"], heap)
+                shown = subprocess.run([OUTAGE, "--lang", "en", "run", "-"], input=run(files, "import") + "show app\n",
+                                       capture_output=True, encoding="utf-8", check=True).stdout
+                size, unit = re.search(r"(?m)^  heap +([\d.]+) ?(\w*)", shown).groups()
+                self.assertAlmostEqual(float(size) / {"MiB": 1, "KiB": 2**10, "B": 2**20}[unit], int(heap[:-3]), delta=2)
 
     def test_uwsgi_and_puma(self) -> None:
         rails = 'count = ENV.fetch("RAILS_MAX_THREADS") { 3 }\nthreads count, count\nworkers ENV.fetch("N", 4)\n'

@@ -97,7 +97,7 @@ class Server(unittest.TestCase):
     def test_assumed_values_are_those_of_the_model(self) -> None:
         for files in (app("webflux"), app("web"), stomp()):
             world = outage(files, "import", ".")
-            assumed = re.findall(r"^# Assumed: (service|heap)=(\S+):", world, re.M)
+            assumed = re.findall(r"^# Assumed: (service)=(\S+):", world, re.M)
             self.assertIn("service", dict(assumed))
             shown = outage({"a.lab": world + "show app\n"}, "run", "a.lab")
             for name, value in assumed:
@@ -105,7 +105,7 @@ class Server(unittest.TestCase):
 
     def test_heartbeats(self) -> None:
         values = SCHEDULED + ".setHeartbeatValue(%s)"
-        self.check(stomp(), "heartbeat=off")
+        self.check(stomp(), "stack=stomp heartbeat=")
         self.check(stomp(SCHEDULED), "heartbeat=10s")
         self.check(stomp(f"var broker = {BROKER}; broker.setTaskScheduler(timer)"), "heartbeat=10s")
         self.check(stomp(values % "new long[] {25_000, 25000L}"), "heartbeat=25s")
@@ -115,15 +115,15 @@ class Server(unittest.TestCase):
         self.check(stomp(values % "new long[] {0, 0}"), "heartbeat=off")
         self.check(stomp(values % "new long[] {5000, 20000}"), "heartbeat=20s", "one interval for both directions")
         self.check(stomp(values % "new long[] {5000, 0}"), "heartbeat=off", "one interval for both directions")
-        self.check(stomp(values % "settings.beats()"), "heartbeat=", "Chat.java:3: .*setHeartbeatValue.* heartbeat=10s")
-        self.check(stomp(BROKER + ".setHeartbeatValue(new long[] {1, 1})"), "heartbeat=off", "does not start")
-        self.check(stomp('r.enableStompBrokerRelay("/topic")'), "heartbeat=", "external broker")
+        self.check(stomp(values % "settings.beats()"), "heartbeat=10s", "Chat.java:3: .*setHeartbeatValue.* heartbeat=10s")
+        self.check(stomp(BROKER + ".setHeartbeatValue(new long[] {1, 1})"), "stack=stomp heartbeat=", "does not start")
+        self.check(stomp('r.enableStompBrokerRelay("/topic")'), "heartbeat=10s", "external broker")
 
     def test_other_schedulers_give_no_heartbeats(self) -> None:
-        self.check(stomp(members="void tasks(ScheduledTaskRegistrar tasks) { tasks.setTaskScheduler(timer); }"), "heartbeat=off")
+        self.check(stomp(members="void tasks(ScheduledTaskRegistrar tasks) { tasks.setTaskScheduler(timer); }"), "stack=stomp heartbeat=")
         self.check(stomp(members='void sockets(StompEndpointRegistry e) { e.addEndpoint("/ws").withSockJS().setTaskScheduler(t); }'),
-                   "heartbeat=off", "SockJS's own heartbeats")
-        self.check(stomp(members="void setTaskScheduler(TaskScheduler timer) { this.timer = timer; }"), "heartbeat=off")
+                   "stack=stomp heartbeat=", "SockJS's own heartbeats")
+        self.check(stomp(members="void setTaskScheduler(TaskScheduler timer) { this.timer = timer; }"), "stack=stomp heartbeat=")
 
     def test_limits(self) -> None:
         for argument, expected in (("60000", "1min"), ("15 * 1000", "15s"), ("(2 + 1) * SECOND", "3s"), ("9000 - 2000 / 2", "8s"),
@@ -194,24 +194,25 @@ expect app.up == 1
                    "disconnectedBehavior=reject_commands", "Set tcpUserTimeout=")
 
     def test_jvm_options(self) -> None:
-        self.check(container(), "heap= initial_heap= gc=", "heap=3GiB")
+        self.check(container(), "heap= initial_heap= gc=", "a quarter of the memory")
         self.check(container("environment: {JAVA_TOOL_OPTIONS: -Xms64m -Xmx1g -XX:+UseParallelGC}", "java -Xmx256m -jar app.jar -Xmx2g"),
                    "heap=256MiB initial_heap=64MiB gc=parallel")
         self.check(container("environment: {JAVA_OPTS: -XX:MaxHeapSize=300m}", "java $JAVA_OPTS -jar app.jar"), "heap=300MiB")
         self.check(container("mem_limit: 1g", '["java", "-XX:MaxRAMPercentage=70.0", "-XX:InitialRAMPercentage=50", "-jar", "a.jar"]'),
-                   "heap=718MiB initial_heap=512MiB gc=serial")
-        self.check(container("mem_limit: 2g"), "heap=512MiB gc=")
-        self.check(container("mem_limit: 2g, cpus: 1"), "gc=serial")
-        self.check(container("mem_limit: 1g", "java -XX:+UseG1GC -jar app.jar"), "gc=")
+                   "heap=718MiB initial_heap=512MiB gc=")
+        self.assertIn("ram=2GiB cores=1", self.check(container("mem_limit: 2g, cpus: 1"), "heap= initial_heap= gc="))
+        self.check(container("mem_limit: 1g", "java -XX:+UseG1GC -jar app.jar"), "gc=g1")
+        shared = parameters_of(outage(container("mem_limit: 2g, cpus: 1"), "import", "--one-host", "."))
+        self.assertEqual([shared[name] for name in ("heap", "initial_heap", "gc")], ["512MiB", "32MiB", "serial"])
         self.check(container(command="java -Xms4g -jar app.jar"), "heap=4GiB initial_heap=4GiB")
 
     def test_other_jvm_options_are_named(self) -> None:
         world = self.check(container(command="java -Xmx1g -XX:+ExitOnOutOfMemoryError -XX:+UseZGC -XX:+ZGenerational -Xms1.5g "
                                              "-javaagent:apm.jar=canary -XX:OnError=canary -Dkey=canary -jar app.jar"),
-                           "heap=1GiB initial_heap=64MiB",
+                           "heap=1GiB initial_heap=",
                            re.escape("-XX:+ExitOnOutOfMemoryError -XX:+UseZGC -XX:+ZGenerational -Xms1.5g -javaagent -XX:OnError"))
         self.assertNotIn("canary", world)
-        self.check(container(command="java -Xms1g -Xmx512m -jar app.jar"), "heap=512MiB initial_heap=64MiB", "would not start")
+        self.check(container(command="java -Xms1g -Xmx512m -jar app.jar"), "heap=512MiB initial_heap=", "would not start")
         self.check(container(command="java -XX:+UseG1GC -XX:+UseSerialGC -jar app.jar"), "gc=", "would not start")
         self.check(container(command="./start.sh"), "heap=", "start script of app was not read")
         files = stomp()
@@ -234,7 +235,7 @@ NOT_READ = {
         "scheduled fixedDelay history history_route history_failure ack_after ping_timeout queue_timeout concurrency_limit "
         "follow_failover cache_breaker pool",
     "a comment names the code that sets it":
-        "ping slow_consumer tcpUserTimeout reconnectDelay",
+        "ping max_message slow_consumer tcpUserTimeout reconnectDelay",
     "a comment names the JVM option": "ExitOnOutOfMemoryError",
     "a comment names the property that sets it":
         "keepalive_timeout keepalive_requests queue http tls delivery.timeout.ms",
@@ -248,10 +249,10 @@ NOT_READ = {
     "it belongs to systemd, whose units are not read, or to the lab's own files":
         "config-file EnvironmentFile RestartSec StartLimitBurst StartLimitIntervalSec",
     "it is a known gap, which docs/reference/import.md lists":
-        "nofile actuator_port maxIdleTime evictInBackground successThreshold liveness_successThreshold "
+        "nofile calls_connections maxIdleTime evictInBackground successThreshold liveness_successThreshold "
         "readiness_successThreshold startup_successThreshold",
     "the import sets the same value for each probe or each call":
-        "periodSeconds timeoutSeconds failureThreshold initialDelaySeconds redis_timeout",
+        "periodSeconds timeoutSeconds failureThreshold initialDelaySeconds",
     "a server has no data files": "storage",
 }
 SPRING_PROPERTIES = """spring.datasource.url=jdbc:mysql://db/a?socketTimeout=1000&connectTimeout=1000
@@ -305,6 +306,9 @@ def samples() -> list[tuple[dict[str, str], str]]:
             (app("web data-redis", "class Shop { StringRedisTemplate redis; }",
                  sentinels + "spring.data.redis.lettuce.read-from=upstream\n"), ""),
             (app("web data-redis redisson", "class Shop { RedissonClient redis; }", sentinels), ""),
+            (app("web data-redis jdbc", "class Shop { @Cacheable String find() {} }",
+                 "spring.datasource.url=jdbc:mysql://db/a\nspring.data.redis.host=redis\nspring.data.redis.timeout=1s\n"
+                 "spring.cache.type=redis\nspring.session.store-type=redis\nserver.shutdown=immediate\nmanagement.server.port=9090\n"), ""),
             (app("websocket", "@EnableWebSocket class Chat {}"), ""),
             (container("mem_limit: 1g, cpus: 1, restart: 'on-failure:3', stop_grace_period: 9s", "java -Xms64m -jar a.jar"), "--one-host"),
             ({"app.yaml": DEPLOYMENT}, ""),

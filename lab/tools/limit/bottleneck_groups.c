@@ -8,6 +8,7 @@
 #include "sim/net/sql.h"
 #include "sim/server/http/calls.h"
 #include "sim/saturation.h"
+#include "sim/server/jvm/ergonomics.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -85,6 +86,32 @@ static bool hash_all_components(struct bottleneck_groups *groups)
 
 /* --- Values ----------------------------------------------------------------------------------- */
 
+/* Returns the value that the changes so far have given the parameter, or NULL. */
+static const char *find_changed_value(const struct bottleneck_groups *groups, uint32_t id,
+                                      int index)
+{
+    const struct kind *kind = component_kind(groups->world, id);
+    for (uint32_t i = groups->prior_changes ? groups->prior_changes->count : 0; i-- > 0;) {
+        const struct limit_change *change = &groups->prior_changes->list[i];
+        if (strcmp(change->component, component_at(groups->world, id)->name) == 0 &&
+            parameter_find(kind, change->key) == index)
+            return change->value;
+    }
+    return NULL;
+}
+
+/* With heap=auto, a change that added RAM has also enlarged the heap. */
+static uint64_t get_effective_heap(const struct bottleneck_groups *groups, uint32_t id)
+{
+    const struct world *world = groups->world;
+    const char *ram = find_changed_value(groups, component_at(world, id)->machine, MACHINE_RAM);
+    uint64_t ram_bytes;
+    if (!ram || parameter_get_configured(world, id, SERVER_HEAP) != JVM_HEAP_AUTO ||
+        !value_parse(ram, UNIT_SIZE, NULL, &ram_bytes, &(struct error){0}))
+        return parameter_get(world, id, SERVER_HEAP);
+    return jvm_choose_max_heap(ram_bytes, JVM_MAX_RAM_PERCENT, JVM_MIN_RAM_PERCENT);
+}
+
 /* Writes the setting's value, including the changes so far. Returns false if the component has
  * no such setting. */
 static bool get_effective_setting(const struct bottleneck_groups *groups, uint32_t id,
@@ -95,13 +122,10 @@ static bool get_effective_setting(const struct bottleneck_groups *groups, uint32
     text_clear(to);
     if (index < 0)
         return false;
-    for (uint32_t i = groups->prior_changes ? groups->prior_changes->count : 0; i-- > 0;) {
-        const struct limit_change *change = &groups->prior_changes->list[i];
-        if (strcmp(change->component, component_at(groups->world, id)->name) == 0 &&
-            parameter_find(kind, change->key) == index) {
-            text_add(to, change->value);
-            return true;
-        }
+    const char *changed_value = find_changed_value(groups, id, index);
+    if (changed_value) {
+        text_add(to, changed_value);
+        return true;
     }
     uint64_t value = parameter_get(groups->world, id, (unsigned)index);
     if (kind == &server_kind) {
@@ -109,6 +133,8 @@ static bool get_effective_setting(const struct bottleneck_groups *groups, uint32
             parameter_get(groups->world, component_at(groups->world, id)->machine, MACHINE_CORES);
         if (index == SERVER_LOOPS)
             value = server_loop_count(value, cores);
+        else if (index == SERVER_HEAP)
+            value = get_effective_heap(groups, id);
         else if (index == SERVER_INBOUND_THREADS || index == SERVER_OUTBOUND_THREADS)
             value = server_stomp_thread_count(value, cores);
     }

@@ -7,6 +7,7 @@
 #include "lab/tools/limit/backlogs.h"
 #include "sim/net/sql.h"
 #include "sim/saturation.h"
+#include "sim/server/server.h"
 #include "sim/worker/worker.h"
 
 static bool has_loops(const struct world *world, uint32_t id)
@@ -46,27 +47,38 @@ static bool is_replica(const struct world *world, uint32_t id)
     return is_database(world, id) && parameter_text(world, id, (unsigned)index)[0] != 0;
 }
 
-static bool has_call_target(const struct world *world, uint32_t id, bool wants_database)
+bool bottleneck_has_pool(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     uint32_t target;
     for (uint32_t i = 0; kind->leads_to && (target = kind->leads_to(world, id, i)) != 0; i++) {
-        if (wants_database == sql_is_spoken(component_at(world, target)->kind))
+        if (sql_is_spoken(component_at(world, target)->kind))
             return true;
     }
     return false;
 }
 
-bool bottleneck_has_pool(const struct world *world, uint32_t id)
-{
-    return has_call_target(world, id, true);
-}
-
-/* If calls_connections is set explicitly, it is also the size of a database connection pool. */
+/* If calls_connections is set explicitly, it limits every call, and is also the size of a database
+ * connection pool. Otherwise, setting it must not put a limit on HTTP calls that had none. */
 static bool has_outbound_connections(const struct world *world, uint32_t id)
 {
-    int index = parameter_find(component_kind(world, id), "calls_connections");
-    return has_call_target(world, id, false) || parameter_is_written(world, id, (unsigned)index);
+    if (parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS))
+        return true;
+
+    const bool is_http_unlimited = server_stack_is_spring(parameter_get(world, id, SERVER_STACK)) ||
+                                   parameter_text(world, id, SERVER_ROUTE)[0] != 0;
+    const bool uses_lettuce = parameter_is_set_to(world, id, "redis_client", "lettuce");
+    bool has_limit = false;
+    for (uint32_t i = 0, target; (target = server_kind.leads_to(world, id, i)) != 0; i++) {
+        const unsigned kind = component_at(world, target)->kind;
+        if (is_http_unlimited && (kind == KIND_SERVER || kind == KIND_BALANCER))
+            return false;
+        if (kind == KIND_STORE || kind == KIND_SENTINEL)
+            has_limit |= !uses_lettuce;
+        else
+            has_limit |= !sql_is_spoken(kind);
+    }
+    return has_limit;
 }
 
 /* For WebSocket users, and for a client that sends as fast as it can, the connections are the

@@ -3,7 +3,9 @@
  * confirm that.
  */
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/spring/runtime.h"
 #include "lab/tools/review/search.h"
+#include "sim/outbound/lettuce.h"
 #include "sim/server/http/calls.h"
 
 static const char *address_of(const struct review *review, uint32_t caller, uint32_t target)
@@ -15,7 +17,9 @@ static const char *address_of(const struct review *review, uint32_t caller, uint
     return review_name(review, target);
 }
 
-static uint64_t call_timeout_ns(const struct world *world, uint32_t caller, const char *address)
+/* Returns the timeout that the caller's parameters set for these calls, or 0 for the default. */
+static uint64_t set_timeout_ns(const struct world *world, uint32_t caller, const char *address,
+                               bool is_redis)
 {
     const char *calls = parameter_text(world, caller, SERVER_CALLS), *list = calls;
     uint64_t current = parameter_get(world, caller, SERVER_CALLS_TIMEOUT), item;
@@ -23,9 +27,10 @@ static uint64_t call_timeout_ns(const struct world *world, uint32_t caller, cons
     unsigned count = 0;
     uint64_t cache_ns = parameter_get(world, caller, SERVER_CACHE_TIMEOUT),
              redis_ns = parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT);
-    if (word_listed(address, parameter_text(world, caller, SERVER_CACHE)))
-        return cache_ns != 0 ? cache_ns : redis_ns;
-    if (redis_ns != 0 && call_names_are_redis(world, address, LOOKUP_DIRECT))
+    /* With Sentinel or Cluster, cache= does not name the master. */
+    if (is_redis && cache_ns != 0 && !word_listed(address, calls))
+        return cache_ns;
+    if (is_redis && redis_ns != 0)
         return redis_ns;
     if (!parameter_is_list(current))
         return current;
@@ -35,6 +40,24 @@ static uint64_t call_timeout_ns(const struct world *world, uint32_t caller, cons
         if (strcmp(name, address) == 0 && parameter_item(world, current, i, count, &item))
             return item;
     return 0;
+}
+
+uint64_t review_default_timeout_ns(const struct world *world, uint32_t caller, bool is_redis)
+{
+    if (is_redis && parameter_get(world, caller, SERVER_LETTUCE + LETTUCE_CLIENT) != 0)
+        return LETTUCE_TIMEOUT_NS;
+    if (!server_stack_is_spring(parameter_get(world, caller, SERVER_STACK)))
+        return CALL_TIMEOUT_DEFAULT_NS;
+    return is_redis ? JEDIS_TIMEOUT_NS : NO_TIMEOUT_NS;
+}
+
+static uint64_t call_timeout_ns(const struct world *world, uint32_t caller, const char *address,
+                                bool is_redis)
+{
+    const uint64_t timeout_ns = set_timeout_ns(world, caller, address, is_redis);
+    if (timeout_ns != 0)
+        return timeout_ns;
+    return review_default_timeout_ns(world, caller, is_redis);
 }
 
 static void timeout_basis_find(const struct review *review, uint32_t caller, bool is_sql,
@@ -66,14 +89,13 @@ struct backend_call backend_call_of(const struct review *review, uint32_t caller
                                 .is_direct = kind != KIND_KAFKA && kind != KIND_RABBITMQ};
     call.has_sessions = word_listed(call.address, sessions);
     timeout_basis_find(review, caller, is_sql, &call);
-    /* The model gives all calls of a server the timeout of its session store. */
     if (is_sql)
         call.timeout_ns =
             MS_NS * parameter_get(world, caller,
                                   (unsigned)parameter_find(component_kind(world, caller),
                                                            "connectionTimeout"));
-    else if (call.is_direct && (call.has_sessions || !component_find(world, sessions)))
-        call.timeout_ns = call_timeout_ns(world, caller, call.address);
+    else if (call.is_direct)
+        call.timeout_ns = call_timeout_ns(world, caller, call.address, kind == KIND_STORE);
     return call;
 }
 

@@ -26,11 +26,10 @@ static const struct topic topics[] = {
      true,
      {{"This is the number of CPU cores per host.", "호스트별 CPU 코어 수입니다."}}},
     {KIND_SERVER,
-     "calls calls_op calls_timeout cache_timeout",
+     "calls calls_op calls_timeout cache_timeout redis_timeout",
      false,
-     {{"Each request makes these calls. All lists use the same order, and 1h means no timeout.",
-       "요청 하나가 호출하는 대상입니다. 모든 목록은 같은 순서를 따르며, 1h는 타임아웃이 없다는 "
-       "뜻입니다."}}}};
+     {{"Each request makes these calls. All lists use the same order.",
+       "요청 하나가 호출하는 대상입니다. 모든 목록은 같은 순서를 따릅니다."}}}};
 
 /* Returns the name of the component if the line declares one of this kind, or else NULL. */
 static const char *declared_name(const struct script_line *line, enum kind_id kind)

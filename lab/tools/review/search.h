@@ -110,6 +110,8 @@ struct backend_call {
 };
 
 struct backend_call backend_call_of(const struct review *review, uint32_t caller, uint32_t target);
+/* Returns a server's timeout for Redis or HTTP if no parameter sets one, or NO_TIMEOUT_NS. */
+uint64_t review_default_timeout_ns(const struct world *world, uint32_t caller, bool is_redis);
 /* Returns the app whose requests wait longest for the component, or 0.  An app whose timeout is
  * known comes first. */
 uint32_t review_caller(const struct review *review, uint32_t target);

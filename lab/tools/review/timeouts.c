@@ -14,40 +14,55 @@ enum { REDIS_TIMEOUT_MS = 200, TRIAL_TIMEOUT_MS = 500, BLOCKING_MARGIN_MS = 1000
 
 /* --- trials --- */
 
+static void duration_add(struct text *out, const char *prefix, uint64_t timeout_ns)
+{
+    text_add(out, prefix);
+    if (timeout_ns == 0)
+        text_add(out, "default");
+    else
+        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
+}
+
 /* Appends the settings that give the calls to the component this timeout, and leave other calls
- * unchanged. */
+ * unchanged. As in a real app, all calls to Redis share one timeout. */
 static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t timeout_ns,
                         struct text *out)
 {
     const struct world *world = planner->world;
-    const char *calls = parameter_text(world, caller, SERVER_CALLS), *list = calls,
-               *address = backend_call_of(planner->review, caller, planner->id).address;
-    uint64_t current = parameter_get(world, caller, SERVER_CALLS_TIMEOUT), item;
-    char name[NAME_BYTES];
-    unsigned count = 0;
-    if (parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT) != 0 &&
-        call_names_are_redis(world, address, LOOKUP_DIRECT)) {
-        text_add(out, " spring.data.redis.timeout=");
-        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
+    if (component_at(world, planner->id)->kind == KIND_STORE) {
+        duration_add(out, " spring.data.redis.timeout=", timeout_ns);
+        if (parameter_get(world, caller, SERVER_CACHE_TIMEOUT) != 0)
+            duration_add(out, " cache_timeout=", timeout_ns);
         return;
     }
-    if (word_listed(address, parameter_text(world, caller, SERVER_CACHE))) {
-        text_add(out, " cache_timeout=");
-        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
-        if (!word_listed(address, calls))
-            return;
-    }
-    while (parameter_is_list(current) && text_list_next(&list, name, sizeof name))
+
+    const char *calls = parameter_text(world, caller, SERVER_CALLS), *list = calls,
+               *address = backend_call_of(planner->review, caller, planner->id).address;
+    const uint64_t current = parameter_get(world, caller, SERVER_CALLS_TIMEOUT);
+    char name[NAME_BYTES];
+    unsigned count = 0;
+    while (text_list_next(&list, name, sizeof name))
         count++;
-    text_add(out, " calls_timeout=");
-    if (count == 0)
-        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
-    for (unsigned i = 0; i < count && text_list_next(&calls, name, sizeof name) &&
-                         parameter_item(world, current, i, count, &item);
-         i++) {
-        text_add(out, i > 0 ? "," : "");
-        value_add_exact(out, strcmp(name, address) == 0 ? timeout_ns : item, UNIT_DURATION, NULL);
+    for (unsigned i = 0; count > 1 && text_list_next(&calls, name, sizeof name); i++) {
+        uint64_t item_ns = current;
+        if (strcmp(name, address) == 0)
+            item_ns = timeout_ns;
+        else if (parameter_is_list(current) && !parameter_item(world, current, i, count, &item_ns))
+            item_ns = 0;
+        duration_add(out, i > 0 ? "," : " calls_timeout=", item_ns);
     }
+    if (count > 1)
+        return;
+
+    duration_add(out, " calls_timeout=", timeout_ns);
+    /* A single value would also become the timeout of the cache and the sessions. */
+    const bool has_store =
+        parameter_text(world, caller, SERVER_CACHE)[0] != 0 ||
+        component_named(world, parameter_text(world, caller, SERVER_SESSIONS), 0);
+    if (has_store && current == 0 &&
+        parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT) == 0)
+        duration_add(out,
+                     " spring.data.redis.timeout=", review_default_timeout_ns(world, caller, true));
 }
 
 /* What a fix changes in each caller. */

@@ -104,7 +104,7 @@ static void http_script_write(const struct review *review, const char *name, str
                          "route with-call\n    begin\n    insert orders id\n"
                          "    call api timeout=%" PRIu64 "ms\n    commit\n"
                          "route only-database\n    select items 1\n"
-                         "add server app on app-host stack=tomcat calls_connections=200",
+                         "add server app on app-host stack=tomcat open-in-view=no",
                 is_server ? http_timeout_ms(review, app) : 60000);
     for (size_t i = 0; is_server && i < sizeof parameters / sizeof *parameters; i++) {
         const struct kind *kind = component_kind(world, app);

@@ -11,7 +11,6 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
-#define CALL_TIMEOUT_DEFAULT_NS  SECOND_NS /* Spring's clients have no default. */
 #define CALL_KEYS_DEFAULT        1000u
 #define CALL_VALUE_BYTES_DEFAULT 100u
 

@@ -9,6 +9,8 @@
 #include "sim/route/shorthand.h"
 #include "sim/server/server.h"
 
+#define CALL_TIMEOUT_DEFAULT_NS SECOND_NS /* Spring's clients have no default. */
+
 /* These are the first rows of the blocks of parameters that a server shares with other kinds. */
 #define SERVER_MITIGATIONS   (SERVER_POOL + POOL_PARAMETERS)
 #define SERVER_RETRY         (SERVER_MITIGATIONS + MITIGATION_PARAMETERS)

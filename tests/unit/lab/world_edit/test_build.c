@@ -90,8 +90,8 @@ static void the_replica_replaces_a_removed_master(void **state)
     char *file = world_writer_write(session, 0, true);
     assert_string_equal(file, "machine app-1\nmachine users-1\nmachine redis-2\n"
                               "add store cache-2 on redis-2\n"
-                              "add server web on app-1 service=2ms calls_op=set calls_keys=unique "
-                              "redis_client=lettuce calls=cache-2\n"
+                              "add server web on app-1 stack=tomcat service=2ms calls_op=set "
+                              "calls_keys=unique calls=cache-2\n"
                               "add client users on users-1 to=web op=http rate=200/s\n");
     free(file);
     session_close(session);

@@ -105,8 +105,8 @@ static void assert_cache_helps(struct session *session)
 {
     type(session, "run 5s");
     struct load warm = measure(session);
-    /* Lettuce would otherwise buffer the reads, and none would reach the database. */
-    type(session, "set web disconnectedBehavior=reject_commands");
+    /* Otherwise, Lettuce would buffer the reads and their errors would fail the requests. */
+    type(session, "set web disconnectedBehavior=reject_commands cache_error_handler=yes");
     type(session, "kill cache");
     type(session, "run 1s");
     struct load dead = measure(session);

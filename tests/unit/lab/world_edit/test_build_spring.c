@@ -1,7 +1,4 @@
-/*
- * Tests that the add menu gives servers and workers Spring's defaults, and that Del removes them
- * again.
- */
+/* Tests that the menus' servers and workers behave like Spring apps as backends come and go. */
 #include "tests/unit/fixtures/build_fixture.h"
 
 #include "lab/world_edit/mitigation.h"
@@ -48,13 +45,13 @@ static struct session *open_empty_sandbox(void)
     return open_built_session("");
 }
 
-static void mitigate(struct session *session, const char *name)
+static void mitigate(struct session *session, const char *name, const char *chosen)
 {
     const struct mitigation *mitigation = mitigations;
     while (strcmp(mitigation->name[LANGUAGE_EN], name) != 0)
         mitigation++;
     assert_true(mitigation_is_offered(mitigation, world_of(session)));
-    plan_standard_mitigation(&plan, world_of(session), mitigation, "cache");
+    plan_standard_mitigation(&plan, world_of(session), mitigation, chosen);
     assert_null(plan.refusal);
     execute_plan(session);
 }
@@ -72,10 +69,11 @@ static void the_order_does_not_matter(void **state)
         assert_value(session, "web", "open-in-view", "yes");
         assert_value(session, "web-2", "redis_client", "lettuce");
         assert_no_warning(session);
+        type(session, "set web-2 cache_error_handler=yes redis_timeout=1s");
         take_out(session, order % 2 ? "cache" : "db");
         take_out(session, order % 2 ? "db" : "cache");
-        assert_value(session, "web-2", "redis_client", "pool");
-        assert_value(session, "web-2", "open-in-view", "no");
+        assert_value(session, "web-2", "cache_error_handler", "no");
+        assert_value(session, "web-2", "redis_timeout", "default");
         assert_no_warning(session);
         add(session, ADD_CACHE, "web");
         assert_value(session, "web-2", "redis_client", "lettuce");
@@ -149,11 +147,41 @@ static void a_second_tier_takes_the_settings_with_the_calls(void **state)
     add(session, ADD_WEB, "");
     add(session, ADD_MYSQL, "web");
     add(session, ADD_CACHE, "web");
+    type(session, "set web cache_error_handler=yes");
     add(session, ADD_WEB, "web");
+    assert_value(session, "api", "cache_error_handler", "yes");
     assert_value(session, "api", "redis_client", "lettuce");
     assert_value(session, "api", "open-in-view", "yes");
-    assert_value(session, "web", "redis_client", "pool");
-    assert_value(session, "web", "open-in-view", "no");
+    assert_value(session, "api", "cache", "cache");
+    assert_value(session, "web", "cache", "");
+    assert_no_warning(session);
+    session_close(session);
+}
+
+static void a_breaker_opens_when_the_second_tier_hangs(void **state)
+{
+    struct session *session = open_empty_sandbox();
+    (void)state;
+    add(session, ADD_WEB, "");
+    add(session, ADD_WEB, "web");
+    mitigate(session, "Circuit breaker", "web");
+    assert_no_warning(session);
+    type(session, "run 1s");
+    type(session, "pause api");
+    type(session, "run 4s");
+    assert_in_range(figure(session, "web.threads_busy"), 0, 5);
+    session_close(session);
+}
+
+static void the_redis_timeout_of_sessions_leaves_queries_alone(void **state)
+{
+    struct session *session = open_built_session(
+        "machine a\nadd store cache on a\nadd mysql db on a\n"
+        "add server web on a stack=tomcat calls=db sessions=cache\nadd client c on a to=web\n");
+    (void)state;
+    mitigate(session, "Redis timeout", "cache");
+    assert_value(session, "web", "redis_timeout", "200ms");
+    assert_value(session, "web", "calls_timeout", "default");
     session_close(session);
 }
 
@@ -167,9 +195,9 @@ static void a_worker_is_a_spring_listener(void **state)
         assert_no_warning(session);
         add(session, ADD_CACHE, "mail");
         assert_value(session, "mail", "redis_client", "lettuce");
-        assert_value(session, "mail", "max-failures", is_kafka ? "10" : "no");
+        assert_value(session, "mail", "max-failures", "default");
         assert_value(session, "mail", is_kafka ? "commit" : "prefetch", is_kafka ? "batch" : "250");
-        assert_true(is_kafka || strstr(step_log, "default-requeue-rejected=yes"));
+        assert_value(session, "mail", "default-requeue-rejected", "yes");
         assert_no_warning(session);
         take_out(session, "cache");
         assert_no_warning(session);
@@ -186,9 +214,9 @@ static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
         assert_false(mitigation_is_offered(mitigations, world_of(session)));
         add(session, ADD_CACHE, "web");
         add(session, ADD_SENTINELS, "cache");
-        mitigate(session, "Redis timeout");
+        mitigate(session, "Redis timeout", "cache");
         if (is_fixed)
-            mitigate(session, "Follow failovers");
+            mitigate(session, "Follow failovers", "cache");
         assert_no_warning(session);
         type(session, "set users rate=20/s");
         type(session, "run 2s");
@@ -230,6 +258,8 @@ int main(void)
         cmocka_unit_test(a_second_server_copies_the_settings_of_the_first),
         cmocka_unit_test(a_read_replica_or_an_event_loop_rules_out_open_in_view),
         cmocka_unit_test(a_second_tier_takes_the_settings_with_the_calls),
+        cmocka_unit_test(a_breaker_opens_when_the_second_tier_hangs),
+        cmocka_unit_test(the_redis_timeout_of_sessions_leaves_queries_alone),
         cmocka_unit_test(a_worker_is_a_spring_listener),
         cmocka_unit_test(lettuce_misses_a_failover_until_it_is_mitigated),
         cmocka_unit_test(an_added_chat_compresses_as_tomcat_does_with_browsers),

@@ -25,7 +25,7 @@ enum dependency_role {
 struct calls {
     uint32_t indexes[MAX_SERVER_CALLS], count;
     int cache, queue, sessions; /* Service indexes, or -1 if there is none. */
-    bool has_database, calls_http;
+    bool has_database;
 };
 
 /* --- Downstream calls ------------------------------------------------------------------------- */
@@ -157,8 +157,6 @@ static void call_add(struct compose *compose, const struct compose_service *serv
     }
     calls->indexes[calls->count++] = index;
     calls->has_database = calls->has_database || compose_is_sql(dependency);
-    calls->calls_http =
-        calls->calls_http || dependency->type == PART_SERVER || dependency->type == PART_STAND_IN;
 }
 
 /* Without sources, any service that has a broker's address is assumed to publish to it. */
@@ -334,39 +332,47 @@ static void write_call_timeouts(struct compose *compose, const struct compose_se
     bool has_timeout = false;
     for (uint32_t i = 0; i < calls->count; i++) {
         const struct compose_service *dependency = &compose->services[calls->indexes[i]];
-        uint64_t timeout_ns = runtime_timeout_ns(compose, service, dependency);
-        has_timeout = has_timeout || (timeout_ns != 0 && !compose_is_sql(dependency));
+        const uint64_t timeout_ns = runtime_timeout_ns(compose, service, dependency);
         text_add(&timeouts, i > 0 ? "," : "");
-        value_add_exact(&timeouts, timeout_ns ? timeout_ns : SECOND_NS, UNIT_DURATION, NULL);
+        if (runtime_timeout_is_default(service, dependency, timeout_ns)) {
+            text_add(&timeouts, "default");
+            continue;
+        }
+        has_timeout = true;
+        value_add_exact(&timeouts, timeout_ns, UNIT_DURATION, NULL);
     }
-    uint64_t cache_ns = calls->cache >= 0
-                            ? runtime_timeout_ns(compose, service, &compose->services[calls->cache])
-                            : 0;
-    uint64_t sessions_ns =
-        calls->sessions >= 0
-            ? runtime_timeout_ns(compose, service, &compose->services[calls->sessions])
-            : 0;
+
+    /* A single calls_timeout also applies to the cache and the sessions unless they have their
+     * own. */
+    const struct {
+        int index;
+        const char *key;
+    } stores[] = {{calls->cache, "cache_timeout"}, {calls->sessions, "redis_timeout"}};
+    for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
+        if (stores[i].index < 0)
+            continue;
+        const struct compose_service *store = &compose->services[stores[i].index];
+        const uint64_t timeout_ns = runtime_timeout_ns(compose, service, store);
+        if (!runtime_timeout_is_default(service, store, timeout_ns) ||
+            (has_timeout && calls->count == 1))
+            plan_write_setting(out, stores[i].key, timeout_ns, UNIT_DURATION);
+    }
+
     const struct fact *retries = facts_find(&compose->import->facts, compose->import->component,
                                             FACT_REDISSON_RETRIES, NULL);
     if (retries)
         plan_write_setting(out, "retryAttempts", retries->number, UNIT_COUNT);
-    if (cache_ns != 0)
-        plan_write_setting(out, "cache_timeout", cache_ns, UNIT_DURATION);
-    if (sessions_ns != 0) { /* A per-call timeout list has no entry for the session store. */
-        plan_write_setting(out, "calls_timeout", sessions_ns, UNIT_DURATION);
+    if (has_timeout)
+        fprintf(out, " calls_timeout=%s", list);
+    if (calls->sessions >= 0)
         import_assume(
             compose->import,
-            TR("Every request to %s reads a session, and the session store's timeout applies to "
-               "all of the server's calls.",
-               "%s의 모든 요청은 세션을 읽고, 세션 저장소의 타임아웃을 모든 호출에 적용합니다."),
+            TR("Every request to %s reads a session.", "%s의 모든 요청은 세션을 읽습니다."),
             compose->import->component);
-    } else if (has_timeout) {
-        fprintf(out, " calls_timeout=%s", list);
-    }
 }
 
 /* A gateway forwards each request to one service, so each service gets a route in place of a call.
- * Returns the timeout of these routes, or 0. */
+ * Returns the timeout of these routes, or 0 if it is the default. */
 static uint64_t write_gateway_routes(struct compose *compose, struct compose_service *service,
                                      struct calls *calls)
 {
@@ -380,6 +386,8 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
         struct compose_service *dependency = &compose->services[calls->indexes[i]];
         char route[PLAN_NAME_BYTES], full_name[PLAN_NAME_BYTES + 8];
         timeout_ns = runtime_timeout_ns(compose, service, dependency);
+        if (runtime_timeout_is_default(service, dependency, timeout_ns))
+            timeout_ns = 0;
         if (service->component_count > 0)
             continue; /* The first replica has defined the routes. */
         dependency->is_called = dependency->behind_balancer = true;
@@ -542,13 +550,6 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
         fprintf(out, " route=%.*s", (int)strcspn(service->mix, ":"), service->mix);
     if (route_timeout_ns != 0)
         plan_write_setting(out, "calls_timeout", route_timeout_ns, UNIT_DURATION);
-    /* Java opens an HTTP connection per thread, so maximumPoolSize limits the SQL pool
-     * separately. */
-    if (calls.calls_http && service->spring && !service->is_worker) {
-        fputs(" calls_connections=200", out);
-        if (!variables_find(&settings.values, "maximumPoolSize"))
-            component_settings_try(&settings, "maximumPoolSize", "10");
-    }
     char moved[512];
     code_settings_move_overflow(service, &settings, &TEXT_CLEARED(moved));
     component_settings_write(&settings);

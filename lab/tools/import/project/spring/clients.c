@@ -358,13 +358,40 @@ static void rabbit_listener_import(struct compose *compose, const struct compose
     }
 }
 
+/* A worker has the defaults of Spring's listeners, which other consumers do not share. */
+static void other_consumer_import(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings, bool is_kafka,
+                                  bool has_calls)
+{
+    if (!is_kafka || service->spring) {
+        import_assume(compose->import,
+                      TR("The consumer settings of %s were not read, so it is modeled as a Spring "
+                         "listener with default settings.",
+                         "%s의 컨슈머 설정은 읽지 않았으므로 기본 설정의 Spring 리스너처럼 "
+                         "동작한다고 가정합니다."),
+                      service->name);
+        return;
+    }
+
+    /* Kafka's own clients commit automatically, and have no error handler that skips a record. */
+    component_settings_try(settings, "commit", "auto");
+    if (has_calls)
+        component_settings_try(settings, "max-failures", "no");
+}
+
 void spring_broker_import(struct compose *compose, const struct compose_service *service,
                           struct component_settings *settings, int broker, bool has_calls)
 {
-    /* Spring Cloud Stream's binders have other defaults and properties. */
-    if (broker < 0 || !service->spring || spring_depends_on(service, "cloud-stream|starter-stream"))
+    if (broker < 0)
         return;
-    bool is_kafka = compose->services[broker].type == PART_LOG;
+    const bool is_kafka = compose->services[broker].type == PART_LOG;
+    /* Spring Cloud Stream's binders have other defaults and properties. */
+    if (!service->spring || spring_depends_on(service, "cloud-stream|starter-stream")) {
+        if (service->is_worker)
+            other_consumer_import(compose, service, settings, is_kafka, has_calls);
+        return;
+    }
+
     if (settings->kind == KIND_SERVER && is_kafka)
         property_apply(compose, service, settings,
                        KAFKA "producer.properties.max.block.ms " KAFKA "properties.max.block.ms",

@@ -43,7 +43,7 @@ static const struct code_setting {
     {"setPreservePublishOrder", BROKER_TYPES, SETTING_NOT_SIMULATED, NULL},
     {"setPreserveReceiveOrder", "StompEndpointRegistry", SETTING_NOT_SIMULATED, NULL},
     {"setHeartbeatTime", "withSockJS", SETTING_NOT_SIMULATED, NULL},
-    {"setMaxTextMessageBufferSize", "Container|Session", SETTING_NOT_SIMULATED, NULL},
+    {"setMaxTextMessageBufferSize", "Container|Session", SETTING_NOT_READ, "max_message"},
     {"setMaxBinaryMessageBufferSize", "Container|Session", SETTING_NOT_SIMULATED, NULL},
     {"setMaxSessionIdleTimeout", "Container", SETTING_NOT_SIMULATED, NULL},
     {"setAsyncSendTimeout", "Container", SETTING_NOT_SIMULATED, NULL}};

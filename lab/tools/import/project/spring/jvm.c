@@ -9,6 +9,7 @@
 #include "lab/tools/import/project/compose/world.h"
 #include "lab/tools/import/project/spring/chat.h"
 #include "sim/server/app/jvm_options.h"
+#include "sim/server/jvm/ergonomics.h"
 
 #define TR(en, ko)           tr(compose->import->language, en, ko)
 #define MIB                  (UINT64_C(1) << 20)
@@ -217,6 +218,15 @@ static uint64_t heap_align(uint64_t bytes)
     return (bytes / HEAP_ALIGNMENT_BYTES + 1) * HEAP_ALIGNMENT_BYTES;
 }
 
+/* A Spring stack sizes its JVM for its host, which has the container's limits unless it is shared.
+ */
+static bool is_sized_by_model(const struct compose *compose, const struct compose_service *service)
+{
+    return service->spring && (!compose_shares_host(compose, service) ||
+                               (compose_memory_limit(compose, service) == 0 &&
+                                compose_cpu_limit(compose, service) == 0));
+}
+
 static void heap_write(const struct compose *compose, const struct compose_service *service,
                        struct jvm_options *options)
 {
@@ -235,22 +245,19 @@ static void heap_write(const struct compose *compose, const struct compose_servi
     if (heap < MIB || heap > MIB * MIB)
         return;
 
-    /* Without a limit, a Spring stack chooses the heap from the size of its host. */
-    const bool is_heap_known =
-        options->sets_max_heap || compose_memory_limit(compose, service) != 0 || !service->spring;
-    if (is_heap_known) {
+    const bool has_limit = compose_memory_limit(compose, service) != 0;
+    const bool is_auto = service->spring && (!has_limit || is_sized_by_model(compose, service));
+    const uint64_t auto_bytes =
+        jvm_choose_max_heap(options->config->ram_bytes, JVM_MAX_RAM_PERCENT, JVM_MIN_RAM_PERCENT);
+    if (!is_auto || options->sets_max_heap || settings->heap_bytes != auto_bytes)
         plan_write_setting(compose->import->world, "heap", heap, UNIT_SIZE);
-    } else if (spring_chat_is_enabled(service)) {
-        char value[48];
-        value_add_exact(&TEXT_CLEARED(value), heap, UNIT_SIZE, NULL);
-        import_assume_setting(compose->import, "heap",
-                              TR("heap=%s: the files set no heap size and no memory limit, so the "
-                                 "JVM takes a quarter of the memory of the model's host.",
-                                 "heap=%s: 파일에 힙 크기와 메모리 한도가 없으므로 JVM은 모델 "
-                                 "호스트 메모리의 4분의 1을 사용합니다."),
-                              value);
-    }
-    if (options->sets_initial_heap || (!service->spring && is_heap_known && initial >= MIB))
+    else if (!has_limit && spring_chat_is_enabled(service))
+        import_assume_setting(compose->import, "heap", "%s",
+                              TR("The files set no heap size and no memory limit, so "
+                                 "the JVM takes a quarter of the memory of the model's host.",
+                                 "파일에 힙 크기와 메모리 한도가 없으므로 JVM은 모델 "
+                                 "호스트 메모리의 4분의 1을 사용합니다."));
+    if (options->sets_initial_heap || (!is_auto && initial >= MIB))
         plan_write_setting(compose->import->world, "initial_heap", initial, UNIT_SIZE);
 }
 
@@ -270,7 +277,8 @@ static void collector_write(const struct compose *compose, const struct compose_
     char name[16];
     value_add_exact(&TEXT_CLEARED(name), collector, UNIT_CHOICE,
                     kind->parameters[parameter_find(kind, "gc")].named);
-    if (options->collectors != 0 || collector != server_defaults_get(NULL, "gc"))
+    if (options->collectors != 0 ||
+        (!is_sized_by_model(compose, service) && collector != server_defaults_get(NULL, "gc")))
         fprintf(compose->import->world, " gc=%s", name);
 }
 

@@ -317,6 +317,23 @@ static void server_port_import(const struct compose_service *service,
         component_settings_try(settings, "port", "8080");
 }
 
+/* Actuator gets a server of its own, with its own threads, only on another port than the app's. */
+static void actuator_port_import(struct compose *compose, const struct compose_service *service,
+                                 struct component_settings *settings)
+{
+    const struct properties *properties = &service->spring->properties;
+    const struct property *property = properties_find(properties, "management.server.port");
+    const char *app_port = variables_find(&settings->values, "port");
+    char port[PROPERTY_VALUE_BYTES];
+    if (!property || !app_port)
+        return;
+
+    compose_variable(service, property->name);
+    if (properties_value(properties, property, port)[0] && strcmp(port, app_port) != 0 &&
+        component_settings_try(settings, "actuator_port", "own"))
+        import_fact(compose->import, "actuator_port", NULL, property->source, "%s", property->name);
+}
+
 static void spring_settings_import(struct compose *compose, const struct compose_service *service,
                                    struct component_settings *settings,
                                    const struct runtime_needs *needs)
@@ -369,6 +386,7 @@ static void spring_settings_import(struct compose *compose, const struct compose
     if (has_virtual_threads && !is_reactive && !service->is_worker)
         virtual_threads_apply(compose, service, settings, virtual_threads);
     server_port_import(service, settings);
+    actuator_port_import(compose, service, settings);
     unread_properties_note(compose, service);
     source_transaction_facts_add(compose, service);
     circuit_breaker_suggest(compose, service, compose->import->component);

@@ -7,6 +7,9 @@
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/clients.h"
 #include "lab/tools/import/project/spring/redisson.h"
+#include "sim/outbound/call.h"
+#include "sim/outbound/lettuce.h"
+#include "sim/server/http/calls.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
@@ -187,8 +190,7 @@ static uint64_t redis_code_timeout_import(struct compose *compose,
                            feature == FEATURE_REDIS_TIMEOUT
                                ? "LettuceClientConfiguration.commandTimeout"
                                : "Redisson timeout");
-    /* An unknown value must not fall back to the default, which the code has replaced. */
-    return timeout_ns ? timeout_ns : SECOND_NS;
+    return timeout_ns;
 }
 
 static uint64_t redis_timeout_import(struct compose *compose, const struct compose_service *service,
@@ -291,10 +293,25 @@ uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_servic
                                    strcmp(target_service->name, EXTERNAL_API) == 0)) {
         timeout_ns = http_timeout_import(compose, service, target_service, source);
     }
-    if (timeout_ns == 0)
-        import_assume_setting(
-            compose->import, "calls_timeout",
-            TR("calls_timeout=1s is assumed for calls whose timeout is not in the files.",
-               "calls_timeout=1s: 파일에 타임아웃이 없는 호출은 1초라고 가정합니다."));
-    return timeout_ns;
+    if (timeout_ns != 0)
+        return timeout_ns;
+
+    import_assume_setting(compose->import, "calls_timeout",
+                          TR("calls_timeout=1s is assumed for calls whose timeout is unknown.",
+                             "calls_timeout=1s: 타임아웃을 알 수 없는 호출은 1초라고 가정합니다."));
+    return SECOND_NS;
+}
+
+bool runtime_timeout_is_default(const struct compose_service *service,
+                                const struct compose_service *target_service, uint64_t timeout_ns)
+{
+    if (compose_is_sql(target_service))
+        return timeout_ns == NO_TIMEOUT_NS;
+    if (!service->spring && !service->is_worker)
+        return timeout_ns == CALL_TIMEOUT_DEFAULT_NS;
+    if (target_service->type != PART_STORE)
+        return timeout_ns == NO_TIMEOUT_NS;
+    if (!service->spring || uses_redisson(service) || spring_uses_jedis(service))
+        return timeout_ns == JEDIS_TIMEOUT_NS;
+    return timeout_ns == LETTUCE_TIMEOUT_NS;
 }

@@ -4,10 +4,13 @@
 
 #include "lab/tools/import/project/spring/runtime.h"
 
-/* Returns the timeout of the service's calls to `target_service`, or 0 if the files do not show
- * it. */
+/* Returns the timeout of the service's calls to `target_service`, or NO_TIMEOUT_NS. If the files do
+ * not show it, this adds an assumption and returns the assumed value. */
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,
                             const struct compose_service *target_service);
+/* Returns whether the model has this timeout for these calls if no parameter sets one. */
+bool runtime_timeout_is_default(const struct compose_service *service,
+                                const struct compose_service *target_service, uint64_t timeout_ns);
 /* Returns the timeout of the first of these properties that has one, or 0. */
 uint64_t property_timeout_import(struct compose *compose, const struct compose_service *service,
                                  const char *target, const char *names);

@@ -71,7 +71,7 @@ static struct example examples[] = {
       "RedisTemplate t; new LettuceConnectionFactory(c);\nc.setTimeout(3000); "
       "Redisson.create(c);\n"},
      IMPORT,
-     "calls_timeout=1min|!retryAttempts",
+     "calls=r|!redis_client=pool|!calls_timeout|!retryAttempts",
      0},
     {"a message broker makes a STOMP server",
      {CONFIG_YML, "server.port: 8080\n", "src/main/A.java",
@@ -113,7 +113,7 @@ static struct example examples[] = {
      {CONFIG_YML, "spring.data.redis: {host: r, redisson.config: 'classpath:r.yml'}\n",
       "src/main/resources/r.yml", "singleServerConfig.timeout: 7000\n"},
      IMPORT,
-     "calls_timeout=1min",
+     "calls=r|!redis_client=pool|!calls_timeout",
      0},
     {"a shared module and an admin app",
      {"lib/src/main/A.java", "RedisTemplate t;\n"},
@@ -196,7 +196,7 @@ static struct example examples[] = {
           "SPRING_DATA_REDIS_TIMEOUT=2000ms]\n" MYSQL
           "  redis: {image: redis, command: --maxmemory-policy allkeys-lru}\n"},
      IMPORT,
-     "sessions=redis|calls_timeout=2s|calls_op=update",
+     "sessions=redis|redis_timeout=2s|calls_op=update",
      0},
     {"a mail tool is not the entry point",
      {"compose.yaml", "services:\n  mail: {image: maildev/maildev, ports: ['1080:1080']}\n  api: "

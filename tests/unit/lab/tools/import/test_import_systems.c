@@ -319,12 +319,11 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
     assert_line("set db synchronous_standby_names=\"ANY 1 (second)\"");
     assert_line("add pgbouncer bouncer on bouncer-host to=db pool_mode=transaction "
                 "default_pool_size=8 restart_by=docker");
-    assert_line(
-        "add server app-2 on app-2-host calls=bouncer calls_op=select cache=redis "
-        "cache_timeout=1min stack=tomcat maxThreads=50 "
-        "cache_ttl=10min cold=10% maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s "
-        "redis_client=lettuce port=8080 heap=256MiB initial_heap=64MiB restart=on-failure "
-        "restart_by=docker MaximumRetryCount=3");
+    assert_line("add server app-2 on app-2-host calls=bouncer calls_op=select cache=redis "
+                "stack=tomcat maxThreads=50 port=8080 cache_ttl=10min cold=10% open-in-view=no "
+                "maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s heap=256MiB "
+                "restart=on-failure "
+                "restart_by=docker MaximumRetryCount=3");
     assert_output_has(
         "add balancer proxy on proxy-host to=app-1,app-2 program=nginx nofile=1048576 "
         "timeout_connect=1min timeout_server=90s "
@@ -354,7 +353,8 @@ static void mysql_is_imported_with_its_config_file_and_replica(void **unused)
         "add mysql reader on reader-host wait_timeout=60 replicaof=source restart_by=docker");
     assert_output_has(
         "add server site on site-host calls=reader,source calls_op=select,update stack=tomcat "
-        "port=8080 heap=256MiB ");
+        "port=8080 open-in-view=no restart_by=docker");
+    assert_line("machine site-host ram=1GiB");
     assert_output_has("spare                        receives no requests");
     assert_run_passes("run 20s\nexpect visitors.failed == 0\nexpect source.commits > 3000\n");
 }

@@ -241,6 +241,20 @@ static void a_hot_row_waits_for_each_fsync(void **unused)
         "row lock contention in db, and fsync latency on m2 (fsync=20ms; hosting db)");
 }
 
+/* Setting calls_connections would put a limit on calls that had none. */
+static void the_http_calls_of_spring_get_no_connection_limit(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add server api on m2 stack=webflux service=10us external=500ms\n"
+                       "add server web on m1 stack=tomcat maxThreads=40 calls=api\n" USERS
+                       "to=web rate=60/s connections=500 timeout=5s\n"
+                       "goal users.latency_p99 < 600ms\n",
+              1, false);
+    assert_bottleneck(&result->bottlenecks[0], "web.maxThreads=80",
+                      "the thread pool of web (maxThreads=40)");
+}
+
 static const char *describe_recovery(const struct limit_result *result)
 {
     static char buffer[512];
@@ -266,10 +280,19 @@ static void without_retries_the_system_recovers_when_the_load_drops(void **unuse
 static void retries_prevent_recovery(void **unused)
 {
     (void)unused;
-    const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
+    const struct limit_result *result = found(SHOP " connections=500 retry=1\n", 1, true);
     assert_false(result->recovers_easily);
     assert_in_range(result->recovers_at, 9, 21);
     assert_non_null(strstr(describe_recovery(result), "keeps failing"));
+}
+
+/* Tomcat's queue has no limit, so the retries leave more work in it than 30 s can drain. */
+static void many_retries_prevent_recovery_at_any_load(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
+    assert_int_equal(result->recovers_at, 0);
+    assert_non_null(strstr(describe_recovery(result), "does not recover"));
 }
 
 int main(void)
@@ -281,6 +304,7 @@ int main(void)
                                   close_search),
         cmocka_unit_test_teardown(lock_contention_is_reported_with_the_measured_code_path,
                                   close_search),
+        cmocka_unit_test_teardown(the_http_calls_of_spring_get_no_connection_limit, close_search),
         cmocka_unit_test_teardown(an_idle_peer_is_not_blamed, close_search),
         cmocka_unit_test_teardown(a_lightly_loaded_peer_is_not_blamed, close_search),
         cmocka_unit_test_teardown(auto_commit_lag_is_not_a_growing_backlog, close_search),
@@ -295,6 +319,7 @@ int main(void)
         cmocka_unit_test_teardown(a_hot_row_waits_for_each_fsync, close_search),
         cmocka_unit_test_teardown(without_retries_the_system_recovers_when_the_load_drops,
                                   close_search),
+        cmocka_unit_test_teardown(many_retries_prevent_recovery_at_any_load, close_search),
         cmocka_unit_test_teardown(retries_prevent_recovery, close_search),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
