@@ -306,9 +306,9 @@ def samples() -> list[tuple[dict[str, str], str]]:
             (app("web data-redis", "class Shop { StringRedisTemplate redis; }",
                  sentinels + "spring.data.redis.lettuce.read-from=upstream\n"), ""),
             (app("web data-redis redisson", "class Shop { RedissonClient redis; }", sentinels), ""),
-            (app("web data-redis jdbc", "class Shop { @Cacheable String find() {} }",
+            (app("web data-redis session-data-redis jdbc", "class Shop { @Cacheable String find() {} }",
                  "spring.datasource.url=jdbc:mysql://db/a\nspring.data.redis.host=redis\nspring.data.redis.timeout=1s\n"
-                 "spring.cache.type=redis\nspring.session.store-type=redis\nserver.shutdown=immediate\nmanagement.server.port=9090\n"), ""),
+                 "spring.cache.type=redis\nserver.shutdown=immediate\nmanagement.server.port=9090\n"), ""),
             (app("websocket", "@EnableWebSocket class Chat {}"), ""),
             (container("mem_limit: 1g, cpus: 1, restart: 'on-failure:3', stop_grace_period: 9s", "java -Xms64m -jar a.jar"), "--one-host"),
             ({"app.yaml": DEPLOYMENT}, ""),

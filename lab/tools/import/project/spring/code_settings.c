@@ -120,8 +120,12 @@ void code_setting_note_unread(const struct compose_service *service,
                               const char *setter, const char *parameter)
 {
     char value[48];
-    server_defaults_append(&TEXT_CLEARED(value), variables_find(&settings->values, "stack"),
-                           parameter);
+    const char *assumed = variables_find(&settings->values, parameter);
+    if (assumed)
+        text_add(&TEXT_CLEARED(value), assumed);
+    else
+        server_defaults_append(&TEXT_CLEARED(value), variables_find(&settings->values, "stack"),
+                               parameter);
     import_unknown_fact(service->import, parameter, NULL, source,
                         TR("this value was not read", "이 값을 읽지 못함"));
     import_note(service->import,
