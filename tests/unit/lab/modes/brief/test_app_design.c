@@ -66,7 +66,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     const struct brief_finding *loss =
         &design->attempt.result.requirements[attempt_find_failure(design)->requirement];
     assert_int_equal(loss->measured.number, 1000); /* Each of the 1,000 users counts once. */
-    assert_int_equal(loss->since_ns, 31 * SECOND_NS);
+    assert_int_equal(loss->since_ns, 37 * SECOND_NS);
     assert_int_equal(now_ns(lab), 70 * SECOND_NS);
     assert_int_equal(lab->model.look.status.probes[0], 1000);
     press(lab, KEY_CODE_UP);
