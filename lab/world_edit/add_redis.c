@@ -68,8 +68,7 @@ void add_replica(struct plan *plan, uint32_t chosen)
         find_related_database(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
     if (id) {
         plan_database_replica(plan, id);
-        if (!plan->is_design)
-            spring_prepare_for_replica(plan, id);
+        spring_prepare_for_replica(plan, id);
         return;
     }
     const char *master = find_or_add_master(plan, chosen, &id);
