@@ -406,17 +406,18 @@ static void server_socket(struct world *world, uint32_t id, uint32_t connection,
     server_settle(world, id);
 }
 
-/* A real host is resized with a reboot, after which the JVM would choose its heap again. */
-static void server_host_resized(struct world *world, uint32_t id)
+/* A real host or container is resized with a restart, at which the JVM chooses its heap again. */
+static void server_resize_heap(struct world *world, uint32_t id)
 {
-    jvm_apply_ergonomics(world, id);
+    if (!jvm_apply_ergonomics(world, id))
+        return;
     heap_changed(world, id);
     server_settle(world, id);
 }
 
 static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    jvm_apply_ergonomics(world, id);
+    const bool is_resized = jvm_apply_ergonomics(world, id);
     if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
         server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
     usual_read(world, id);
@@ -433,7 +434,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
         work_end(world, id);
         work_begin(world, id);
     }
-    if (parameter == SERVER_BASE_HEAP || parameter == SERVER_HEAP ||
+    if (is_resized || parameter == SERVER_BASE_HEAP || parameter == SERVER_HEAP ||
         parameter == SERVER_INITIAL_HEAP || parameter == SERVER_GC)
         heap_changed(world, id);
     server_settle(world, id);
@@ -529,7 +530,8 @@ const struct kind server_kind = {
     .event = server_event,
     .socket = server_socket,
     .changed = server_changed,
-    .host_resized = server_host_resized,
+    .settled = server_resize_heap,
+    .host_resized = server_resize_heap,
     .tell = server_tell,
     .tells = "stub_status",
     .removed = server_removed,

@@ -46,11 +46,32 @@ static bool jvm_is_auto(const struct world *world, uint32_t id, unsigned paramet
     return parameter_get_configured(world, id, parameter) == auto_value;
 }
 
-void jvm_apply_ergonomics(struct world *world, uint32_t id)
+/* A JVM in a container reads the limits of its cgroup. */
+static uint64_t jvm_get_ram_bytes(const struct world *world, uint32_t id)
+{
+    const uint64_t host_bytes = parameter_get(world, component_at(world, id)->machine, MACHINE_RAM);
+    const uint64_t limit_bytes = container_setting(world, id, CONTAINER_MEMORY);
+    if (limit_bytes == 0)
+        return host_bytes;
+    return min_u64(host_bytes, limit_bytes);
+}
+
+static uint64_t jvm_count_cores(const struct world *world, uint32_t id)
+{
+    const uint64_t cores = parameter_get(world, component_at(world, id)->machine, MACHINE_CORES);
+    const uint64_t limit = container_setting(world, id, CONTAINER_CPU);
+    if (limit == 0)
+        return cores;
+    return min_u64(cores, (limit + FACTOR_ONE - 1) / FACTOR_ONE);
+}
+
+bool jvm_apply_ergonomics(struct world *world, uint32_t id)
 {
     assert(component_at(world, id)->kind == KIND_SERVER);
-    const uint32_t host = component_at(world, id)->machine;
-    const uint64_t ram_bytes = parameter_get(world, host, MACHINE_RAM);
+    const uint64_t old_max_bytes = parameter_get(world, id, SERVER_HEAP);
+    const uint64_t old_initial_bytes = parameter_get(world, id, SERVER_INITIAL_HEAP);
+    const uint64_t old_collector = parameter_get(world, id, SERVER_GC);
+    const uint64_t ram_bytes = jvm_get_ram_bytes(world, id);
     const uint64_t initial_bytes = parameter_get_configured(world, id, SERVER_INITIAL_HEAP);
 
     if (jvm_is_auto(world, id, SERVER_HEAP, JVM_HEAP_AUTO)) {
@@ -66,7 +87,10 @@ void jvm_apply_ergonomics(struct world *world, uint32_t id)
                                               parameter_get(world, id, SERVER_HEAP)));
     if (jvm_is_auto(world, id, SERVER_GC, JVM_GC_AUTO))
         parameter_put(world, id, SERVER_GC,
-                      jvm_choose_collector(parameter_get(world, host, MACHINE_CORES), ram_bytes));
+                      jvm_choose_collector(jvm_count_cores(world, id), ram_bytes));
+    return parameter_get(world, id, SERVER_HEAP) != old_max_bytes ||
+           parameter_get(world, id, SERVER_INITIAL_HEAP) != old_initial_bytes ||
+           parameter_get(world, id, SERVER_GC) != old_collector;
 }
 
 bool jvm_has_explicit_heap(const struct world *world, uint32_t id)

@@ -56,7 +56,7 @@ unsigned compose_cpu_limit(const struct compose *compose, const struct compose_s
     return cores > 0 && cores <= 1024 ? (unsigned)(cores * 100 + 0.999) : 0;
 }
 
-bool compose_shares_host(const struct compose *compose, const struct compose_service *service)
+static bool shares_host(const struct compose *compose, const struct compose_service *service)
 {
     return compose->host[0] && service->value;
 }
@@ -69,7 +69,7 @@ void compose_assign_machine(struct compose *compose, struct compose_service *ser
     uint64_t bytes = compose_memory_limit(compose, service);
     unsigned limit = compose_cpu_limit(compose, service), cores = (limit + 99) / 100;
     snprintf(host, sizeof host, "%.26s-host", component);
-    if (compose_shares_host(compose, service)) {
+    if (shares_host(compose, service)) {
         memcpy(service->machine, compose->host, PLAN_NAME_BYTES);
     } else if (service->container && service->container->machine[0]) {
         memmove(service->machine, service->container->machine, PLAN_NAME_BYTES);
@@ -295,9 +295,9 @@ static void write_container_settings(const struct compose *compose,
         plan_write_setting(out, "TimeoutStopSec", grace_ns, UNIT_DURATION);
     if (restart && max_attempts_of(compose, service) > 0)
         plan_write_setting(out, "MaximumRetryCount", max_attempts_of(compose, service), UNIT_COUNT);
-    if (compose_shares_host(compose, service) && cpu > 0)
+    if (shares_host(compose, service) && cpu > 0)
         fprintf(out, " cpu_limit=%u.%02u", cpu / 100, cpu % 100);
-    if (compose_shares_host(compose, service) && memory >= 6 << 20)
+    if (shares_host(compose, service) && memory >= 6 << 20)
         plan_write_setting(out, "memory_limit", memory, UNIT_SIZE);
 }
 

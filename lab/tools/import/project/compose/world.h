@@ -28,8 +28,6 @@ uint64_t compose_parse_size(const char *text);
 uint64_t compose_memory_limit(const struct compose *compose, const struct compose_service *service);
 /* Returns the CPU limit in hundredths of a core, or 0. */
 unsigned compose_cpu_limit(const struct compose *compose, const struct compose_service *service);
-/* Returns whether the service runs on the one Docker host, and not on a host of its own size. */
-bool compose_shares_host(const struct compose *compose, const struct compose_service *service);
 
 struct component_settings compose_settings_init(const struct compose *compose, enum kind_id kind);
 /* Applies the variables whose names are `prefix` followed by a parameter name. */

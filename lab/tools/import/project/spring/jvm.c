@@ -218,15 +218,6 @@ static uint64_t heap_align(uint64_t bytes)
     return (bytes / HEAP_ALIGNMENT_BYTES + 1) * HEAP_ALIGNMENT_BYTES;
 }
 
-/* A Spring stack sizes its JVM for its host, which has the container's limits unless it is shared.
- */
-static bool is_sized_by_model(const struct compose *compose, const struct compose_service *service)
-{
-    return service->spring && (!compose_shares_host(compose, service) ||
-                               (compose_memory_limit(compose, service) == 0 &&
-                                compose_cpu_limit(compose, service) == 0));
-}
-
 static void heap_write(const struct compose *compose, const struct compose_service *service,
                        struct jvm_options *options)
 {
@@ -246,7 +237,7 @@ static void heap_write(const struct compose *compose, const struct compose_servi
         return;
 
     const bool has_limit = compose_memory_limit(compose, service) != 0;
-    const bool is_auto = service->spring && (!has_limit || is_sized_by_model(compose, service));
+    const bool is_auto = service->spring != NULL; /* Its stack chooses the same values. */
     const uint64_t auto_bytes =
         jvm_choose_max_heap(options->config->ram_bytes, JVM_MAX_RAM_PERCENT, JVM_MIN_RAM_PERCENT);
     if (!is_auto || options->sets_max_heap || settings->heap_bytes != auto_bytes)
@@ -278,7 +269,7 @@ static void collector_write(const struct compose *compose, const struct compose_
     value_add_exact(&TEXT_CLEARED(name), collector, UNIT_CHOICE,
                     kind->parameters[parameter_find(kind, "gc")].named);
     if (options->collectors != 0 ||
-        (!is_sized_by_model(compose, service) && collector != server_defaults_get(NULL, "gc")))
+        (!service->spring && collector != server_defaults_get(NULL, "gc")))
         fprintf(compose->import->world, " gc=%s", name);
 }
 
