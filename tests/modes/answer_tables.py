@@ -59,7 +59,7 @@ def check_size():
         assert table["recommended"] is None and reason in table["answer"] and f"{needed} of RAM" in table["answer"], table["answer"]
         assert find_cell(table, "both", "ram")["tight"] == (reason == "is tight"), load
         assert ask("persistence", "size", *load.split(), f"ram={needed}")["recommended"] == "both", f"{needed} is not enough for {load}"
-    assert "snapshots barely fit" in ask("persistence", "size", "data=3GB", "ram=4GiB", "writes=4000/s", "value=400B")["answer"]
+    assert "snapshots barely fit" in ask("persistence", "size", "data=3.4GB", "ram=4GiB", "writes=750/s", "value=100KB")["answer"]
     heavy = ask("persistence", "size", "data=200MB", "writes=800/s", "value=100KB")
     assert heavy["recommended"] is None and "faster disk" in heavy["answer"], heavy["answer"]
     # Only a disk that lags takes the peak beyond twice the data, as the warning says.
