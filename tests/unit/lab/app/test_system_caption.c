@@ -142,7 +142,9 @@ static void the_caption_starts_with_the_root_cause(void **state)
         {TWO_PUBLISHERS, "isolate mq-1;run 3", "A network partition cuts off RabbitMQ.",
          "Requests succeed, but their messages do not reach the broker."},
         /* Only the consumers' writes wait for the disk, and no request waits for a consumer. */
-        {QUEUE, "set db statement_cost=0.2ms;set mysql-1 fsync=8ms;set users rate=1200/s;run 8",
+        {QUEUE,
+         "set db statement_cost=0.2ms;set mysql-1 fsync=8ms;set users rate=1200/s "
+         "connections=100;run 8",
          "The server's CPU is saturated. Messages are waiting to be processed.", NULL},
         /* In the next four, a fault is present, but the symptom does not depend on it. */
         {QUEUE, "fill-disk mysql-1;set users rate=2000/s;run 5",

@@ -25,7 +25,7 @@ static const char websocket[] =
     "network latency=0.5ms\nmachine chat-1 cores=2 ram=4GiB\nmachine users-1\n"
     "add server chat on chat-1 stack=tomcat websocket=yes heap=3GiB\n"
     "add client crowd on users-1 to=chat op=ws connections=1000 connect_rate=1000/s send=0/s "
-    "room=1 timeout=10s";
+    "room=1 timeout=10s permessage-deflate=no";
 
 static const char spof[] =
     "network latency=0.5ms\nmachine users-1\nmachine edge-1\nmachine app-1\nmachine redis-1\n"
@@ -37,7 +37,8 @@ static const char spof[] =
     "machine app-2\nmachine edge-2\nmachine redis-2\n"                                             \
     "add server chat-2 on app-2 calls=cache calls_op=set calls_keys=unique\n"                      \
     "add balancer lb-2 on edge-2 to=chat-1,chat-2 inter=1s fall=2\n"                               \
-    "set lb to=chat-1,chat-2 standby=lb-2\nadd store cache-2 on redis-2 replicaof=cache\n"
+    "set lb to=chat-1,chat-2 standby=lb-2 track_script=http\nadd store cache-2 on redis-2 "        \
+    "replicaof=cache\n"
 
 static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
 {

@@ -133,7 +133,7 @@ static void failed_orders_appear_among_the_ids(void **unused)
              TWO_DATABASES
              "add store redis on c appendonly=yes\n"
              "route order \"n = incr redis id; if key == 1 insert e n; if key == 2 insert w n\"\n"
-             "add server shop on b stack=tomcat\n"
+             "add server shop on b stack=tomcat redis_client=pool\n"
              "add client users on a to=shop route=order keys=2 rate=3/s arrival=constant\n"
              "at 20s restart redis after 2s\nat 240s restart redis after 2s");
     draw_run_at(239000);

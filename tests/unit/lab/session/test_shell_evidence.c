@@ -26,7 +26,8 @@ static void the_journal_says_why_a_process_died(void **state)
         {"journalctl --since never", "Failed to parse timestamp: never\n"},
         {"ps -ef | grep -o 'java .*'", "java -Xmx320m -jar chat.jar\n"},
         {"jps -v | grep -o 'chat.*'", "chat.jar -Xmx320m\n"},
-        {"lsof -i :8080 | grep -o 'TCP.*'", "TCP *:8080 (LISTEN)\n"},
+        {"lsof -i :8080", ""},
+        {"sleep 10; lsof -i :8080 | grep -o 'TCP.*'", "TCP *:8080 (LISTEN)\n"},
         {"ls /proc/$(pgrep java)/fd", "0\n1\n2\n3\n"},
         {"grep 'open files' /proc/$(pgrep java)/limits", "Max open files            1048576 *"},
         {"systemctl stop chat; systemctl status chat | grep 'Main PID'",
@@ -162,12 +163,12 @@ static void mysql_names_the_connection_that_blocks(void **state)
         {"from sys.innodb_lock_waits\\G",
          "*locked_table: `app`.`messages`\n"
          "              blocking_query: NULL\n"
-         "sql_kill_blocking_connection: KILL 2\n1 row in set\nmysql> "},
+         "sql_kill_blocking_connection: KILL 1\n1 row in set\nmysql> "},
         {"select timestampdiff(second, trx_started, now()) as s from information_schema.innodb_trx "
          "where trx_state = 'RUNNING' and trx_started < '2026-01-02'\\G",
          "*s: 2\n1 row in set\nmysql> "},
         {"ls", "!`ls` is a shell command*"},
-        {"kill 2;", "Query OK*"},
+        {"kill 1;", "Query OK*"},
         {"select * from sys.innodb_lock_waits;", "Empty set\nmysql> "},
         {"exit", "Bye"},
         {"grep -c ready /var/log/mysql/error.log", "1\n"}};

@@ -16,7 +16,7 @@
     "add client orders on u to=cache op=set rate=100/s arrival=constant timeout=1s\n"
 #define TWO_SERVERS                                                                                \
     "seed 1\nmachine u\nmachine e\nmachine a\nmachine b\nadd server one on a\n"                    \
-    "add server two on b\nadd balancer lb on e to=one,two\n"                                       \
+    "add server two on b\nadd balancer lb on e to=one,two redispatch=yes\n"                        \
     "add client users on u to=lb op=http rate=100/s arrival=constant timeout=1s\n"
 
 static void run_commands(struct lab *lab, const char *lines)

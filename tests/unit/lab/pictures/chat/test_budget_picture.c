@@ -3,7 +3,7 @@
 
 static const char browsers[] =
     "machine chat-1 cores=2 ram=512MiB\nmachine users-1\n"
-    "add server chat on chat-1 stack=tomcat websocket=yes heap=384MiB\n"
+    "add server chat on chat-1 stack=tomcat websocket=yes heap=384MiB initial_heap=heap\n"
     "add client crowd on users-1 to=chat op=ws connections=1000 send=0/s permessage-deflate=yes\n";
 
 static void compression_takes_ram_from_the_heap(void **unused)

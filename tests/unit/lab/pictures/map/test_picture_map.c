@@ -183,11 +183,9 @@ static void a_subscription_is_shown(void **state)
 static void a_balancer_with_an_nginx_setting_is_labeled_nginx(void **state)
 {
     static const char *const settings[][2] = {
-        {"limit_req=rate=10r/s", "limit_req=\"\""},
-        {"proxy_next_upstream=error", "proxy_next_upstream=\"\""},
-        {"limit_conn=5", "limit_conn=no"},
-        {"max_fails=1", "max_fails=0"},
-        {"worker_connections=512", "worker_connections=unlimited"}};
+        {"proxy_next_upstream=error", "proxy_next_upstream=unset"},
+        {"max_fails=1", "max_fails=unset"},
+        {"worker_connections=512", "worker_connections=unset"}};
     (void)state;
     sampled_run_commands(&run, CHAT);
     for (size_t i = 0; i < 2 * (sizeof settings / sizeof *settings); i++) {

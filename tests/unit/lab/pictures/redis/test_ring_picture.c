@@ -93,7 +93,9 @@ static void add_fifth_server(void)
     for (uint32_t i = 0; i < 4; i++)
         assert_int_equal(share_of(i).users, number_of(names[i], "sessions"));
     sampled_run_commands(&run, "set lb to=v,w,x,y,z");
-    run_until(4000);
+    /* The users return in random order, so it takes many requests until each one has been back. */
+    sampled_run_commands(&run, "set users rate=5000/s");
+    run_until(4500);
     int64_t moved = 0;
     for (uint32_t i = 0; i < 5; i++)
         moved += share_of(i).moved_in;
