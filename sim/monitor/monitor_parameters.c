@@ -6,10 +6,8 @@
 const struct parameter monitor_parameters[] = {
     [MONITOR_SCRAPE_INTERVAL] =
         {"scrape_interval", UNIT_DURATION, 100 * MS_NS, YEAR_NS, "15s", NULL, true,
-         "Interval between scrapes. The sample prometheus.yml sets 15s, while the Prometheus "
-         "default is 1m",
-         "지표 수집 주기. 예제 prometheus.yml의 설정값은 15s이고 Prometheus 자체 기본값은 "
-         "1m입니다"},
+         "Interval between scrapes. The default is that of Debian's prometheus.yml",
+         "지표 수집 주기. 기본값은 Debian의 prometheus.yml과 같습니다"},
     [MONITOR_SCRAPE_TIMEOUT] =
         {"scrape_timeout", UNIT_DURATION, MS_NS, YEAR_NS, "10s", NULL, true,
          "Scrape timeout, after which the target is considered down. It must not exceed "
@@ -18,10 +16,8 @@ const struct parameter monitor_parameters[] = {
          "없습니다"},
     [MONITOR_EVALUATION_INTERVAL] =
         {"evaluation_interval", UNIT_DURATION, 100 * MS_NS, YEAR_NS, "15s", NULL, true,
-         "Interval between rule evaluations. The sample prometheus.yml sets 15s, while the "
-         "Prometheus default is 1m",
-         "알림 규칙 평가 주기. 예제 prometheus.yml의 설정값은 15s이고 Prometheus 자체 기본값은 "
-         "1m입니다"},
+         "Interval between rule evaluations. The default is that of Debian's prometheus.yml",
+         "규칙 평가 주기. 기본값은 Debian의 prometheus.yml과 같습니다"},
     [MONITOR_GROUP_WAIT] = {"group_wait", UNIT_DURATION, 0, YEAR_NS, "30s", NULL, true,
                             "Delay before the first notification for an alert group",
                             "알림 그룹의 첫 통지 전 대기 시간"},

@@ -130,9 +130,11 @@ const struct parameter store_parameters[] = {
                            "saves changes made by CONFIG SET. \"\" means no file",
                            "redis.conf 경로(예: /etc/redis/redis.conf). CONFIG SET으로 바꾼 값은 "
                            "CONFIG REWRITE로 이 파일에 저장합니다. \"\"이면 파일이 없습니다"},
-    [STORE_ENABLE_DEBUG] = {"enable-debug-command", UNIT_CHOICE, 0, 0, "yes", "yes|local|no", false,
-                            "Allows the DEBUG command. Real Redis defaults to no",
-                            "DEBUG 명령 허용 여부. 실제 Redis의 기본값은 no입니다"},
+    [STORE_ENABLE_DEBUG] = {"enable-debug-command", UNIT_CHOICE, 0, 0, "no", "yes|local|no", false,
+                            "Allows clients to send DEBUG. Unless you set this to no yourself, a "
+                            "world can still prepare its data with `tell NAME DEBUG`",
+                            "클라이언트의 DEBUG 명령 허용 여부. 직접 no로 지정하지 않으면 "
+                            "시나리오에서는 `tell NAME DEBUG`로 데이터를 준비할 수 있습니다"},
     [STORE_CLUSTER_ENABLED] =
         {"cluster-enabled", UNIT_BOOLEAN, 0, 1, "no", NULL, false,
          "Runs as a Redis Cluster node. Use `cluster create` to form the cluster",

@@ -52,7 +52,10 @@ static const char *role_error(struct query *query, unsigned flags)
 static bool may_debug(const struct query *query)
 {
     uint64_t debug = parameter_get(query->world, query->id, STORE_ENABLE_DEBUG);
-    return debug != DEBUG_NO && (debug != DEBUG_LOCAL || query->visitor->connection == 0);
+    if (query->visitor->connection != 0)
+        return debug != DEBUG_NO && debug != DEBUG_LOCAL;
+    /* `tell` is how a world prepares its data, so only an explicit setting forbids it. */
+    return debug != DEBUG_NO || !parameter_is_written(query->world, query->id, STORE_ENABLE_DEBUG);
 }
 
 static const char *rejection_error(struct query *query, char *buffer, size_t capacity)
