@@ -180,21 +180,21 @@ static void a_subscription_is_shown(void **state)
     assert_shows("× hub");
 }
 
-static void a_balancer_with_an_nginx_setting_is_labeled_nginx(void **state)
+static void a_balancer_is_labeled_with_its_program(void **state)
 {
-    static const char *const settings[][2] = {
-        {"proxy_next_upstream=error", "proxy_next_upstream=unset"},
-        {"max_fails=1", "max_fails=unset"},
-        {"worker_connections=512", "worker_connections=unset"}};
+    static const char *const steps[][2] = {{"set lb limit_req=rate=10r/s limit_conn=5", "HAProxy"},
+                                           {"set lb max_fails=1", "nginx"},
+                                           {"set lb max_fails=0", "nginx"},
+                                           {"kill lb; set lb program=haproxy; start lb", "HAProxy"},
+                                           {"set lb worker_connections=512", "HAProxy"},
+                                           {"kill lb; set lb program=nginx; start lb", "nginx"}};
     (void)state;
     sampled_run_commands(&run, CHAT);
-    for (size_t i = 0; i < 2 * (sizeof settings / sizeof *settings); i++) {
-        char command[80];
-        text_printf(&TEXT(command), "set lb %s", settings[i / 2][i % 2]);
-        sampled_run_commands(&run, command);
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        sampled_run_commands(&run, steps[i][0]);
         run_and_snapshot(100 * (i + 1), NULL);
         draw(114, 9, NULL);
-        assert_shows(i % 2 ? "HAProxy" : "nginx");
+        assert_shows(steps[i][1]);
     }
 }
 
@@ -218,7 +218,7 @@ int main(void)
         cmocka_unit_test_teardown(a_dead_server_and_a_late_balancer_are_visible, close_world),
         cmocka_unit_test_teardown(every_candidate_has_a_checkbox_at_every_width, close_world),
         cmocka_unit_test_teardown(components_beyond_the_snapshot_are_not_undercounted, close_world),
-        cmocka_unit_test_teardown(a_balancer_with_an_nginx_setting_is_labeled_nginx, close_world),
+        cmocka_unit_test_teardown(a_balancer_is_labeled_with_its_program, close_world),
         cmocka_unit_test_teardown(the_one_saturated_server_shows_its_cpu_like_the_others,
                                   close_world),
         cmocka_unit_test_teardown(a_subscription_is_shown, close_world),
