@@ -8,6 +8,7 @@
 #include "lab/world_edit/wiring.h"
 #include "lab/session/language/script.h"
 #include "sim/pairs.h"
+#include "sim/server/http/calls.h"
 
 enum {
     USES_CALLS = 1,
@@ -278,6 +279,19 @@ const char *lettuce_timeout_key(const struct world *world, uint32_t id)
         component_named(world, setting_text(world, id, "sessions"), 0))
         return "redis_timeout";
     return *setting_text(world, id, "cache") ? "cache_timeout" : "calls_timeout";
+}
+
+uint64_t lettuce_get_timeout_ns(const struct world *world, uint32_t id, const char *key)
+{
+    if (!is_kind(world, id, KIND_SERVER) || !list_has("cache_timeout,redis_timeout", key))
+        return 0;
+    const bool is_for_cache = strcmp(key, "cache_timeout") == 0;
+    for (uint32_t pool = 0; pool < POOL_CALLS; pool++) {
+        const struct call_settings *settings = &server_target(world, id, pool)->settings;
+        if (settings->uses_lettuce && is_for_cache == (pool == POOL_CACHE))
+            return settings->timeout_ns;
+    }
+    return 0;
 }
 
 const struct edit *lettuce_failover_edit(const struct world *world, uint32_t id)

@@ -14,6 +14,9 @@ void spring_prepare_for_replica(struct plan *plan, uint32_t primary);
 bool uses_lettuce(const struct world *world, uint32_t id);
 /* Returns the parameter that limits the component's Redis commands. */
 const char *lettuce_timeout_key(const struct world *world, uint32_t id);
+/* Returns the timeout that is in effect for the commands that `key` governs, or 0 if `key` is not
+ * the timeout of a cache, a bus or a session store that Lettuce calls. */
+uint64_t lettuce_get_timeout_ns(const struct world *world, uint32_t id, const char *key);
 /* Returns the setting that makes Lettuce follow a failover, with the recommended value second.
  * It returns NULL unless the component reaches Sentinels or a Redis Cluster through Lettuce. */
 const struct edit *lettuce_failover_edit(const struct world *world, uint32_t id);

@@ -145,7 +145,12 @@ static void append_current_value(struct text *to, const struct model *model, uin
 {
     const struct world *world = model_world(model);
     char value[LINE_BYTES] = "";
-    edit_append_value(&TEXT(value), world, edit_owner(world, id), key);
+    /* "Default" would hide the minute that Lettuce waits. */
+    const uint64_t timeout_ns = lettuce_get_timeout_ns(world, id, key);
+    if (timeout_ns != 0)
+        value_add_exact(&TEXT(value), timeout_ns, UNIT_DURATION, NULL);
+    else
+        edit_append_value(&TEXT(value), world, edit_owner(world, id), key);
     edit_append_value_label(to, world, id, key, value, model->language);
 }
 

@@ -6,6 +6,7 @@
 
 #include "lab/app/model/guide.h"
 #include "lab/session/snapshot/metric_history.h"
+#include "sim/pairs.h"
 
 /* A rate goes to and fro while it runs: only three digits mean something then.  A count stays as it
  * is: 42,300 would be more than the 42,274 at which it ends. */
@@ -136,13 +137,29 @@ bool figures_users_write(const struct look *look)
     return !any;
 }
 
-bool figures_is_implied(const struct world *world, const struct part *part, unsigned parameter)
+/* Returns the preset that gives the parameter its default, as stack=tomcat does, or NULL. */
+static const struct preset *find_preset(const struct world *world, const struct part *part,
+                                        unsigned parameter)
 {
-    const struct preset *row = catalog[part->kind]->presets;
-    for (; row && row->choice != 0; row++)
-        if (row->sets == parameter && parameter_get(world, part->id, row->parameter) == row->choice)
-            return parameter_get(world, part->id, parameter) == row->value;
-    return false;
+    for (const struct preset *row = catalog[part->kind]->presets; row && row->choice != 0; row++)
+        if (row->sets == parameter &&
+            parameter_get_configured(world, part->id, row->parameter) == row->choice)
+            return row;
+    return NULL;
+}
+
+void figures_add_default(struct text *to, const struct model *model, const struct part *part,
+                         unsigned parameter)
+{
+    const struct world *world = model_world(model);
+    const struct parameter *row = &catalog[part->kind]->parameters[parameter];
+    const struct preset *preset = find_preset(world, part, parameter);
+    if (preset)
+        parameter_add(to, world, row, preset->value);
+    else if (row->initial && *row->initial)
+        text_add(to, row->initial);
+    else
+        text_add(to, "\"\"");
 }
 
 bool figures_is_default(const struct model *model, const struct part *part, unsigned parameter)
@@ -152,6 +169,8 @@ bool figures_is_default(const struct model *model, const struct part *part, unsi
     const char *initial = row->initial ? row->initial : "";
     struct error error;
     uint64_t number;
+    if (find_preset(world, part, parameter))
+        return parameter_is_preset(world, part->id, parameter);
     if (row->unit == UNIT_TEXT)
         return strcmp(parameter_text(world, part->id, parameter), initial) == 0;
     return parameter_parse(world, row, initial, &number, &error) &&

@@ -28,10 +28,11 @@ void figures_add(struct text *to, const struct model *model, const struct figure
 struct track;
 void figures_add_track(struct text *to, const struct model *model, const struct track *track,
                        int64_t number);
-/* Returns true if the component's parameter has its default value. */
+/* Returns true if the component's parameter has its default value, or that of its preset. */
 bool figures_is_default(const struct model *model, const struct part *part, unsigned parameter);
-/* Returns true if the parameter has the value that another one presets (stack=tomcat). */
-bool figures_is_implied(const struct world *world, const struct part *part, unsigned parameter);
+/* Appends that default as a command spells it. */
+void figures_add_default(struct text *to, const struct model *model, const struct part *part,
+                         unsigned parameter);
 
 /* Returns the word for what the clients send: "orders" if a lesson's question says so, or else
  * "writes" or "requests". */

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "lab/app/model/variants.h"
-#include "lab/app/numbers/figures.h"
 #include "lab/app/snapshot/variant_snapshots.h"
+#include "sim/pairs.h"
 
 #define MAX_LABEL_SETTINGS (LINE_BYTES / 4) /* No more settings fit into a label. */
 
@@ -29,7 +29,7 @@ static bool is_implied(const struct settings *settings, const struct difference 
 {
     const struct part *component = look_part(settings->snapshot, difference->owner);
     unsigned index = (unsigned)(difference->parameter - difference->kind->parameters);
-    return component && figures_is_implied(settings->world, component, index);
+    return component && parameter_is_preset(settings->world, component->id, index);
 }
 
 static bool is_setting_listed(const struct settings *settings, const char *key, const char *value)

@@ -95,10 +95,12 @@ static void settings_read(const struct model *model, const struct part *componen
         }
 }
 
-static const char *default_text(struct frame_context *frame, const struct parameter *parameter,
-                                int columns)
+static const char *default_text(struct frame_context *frame, const struct part *component,
+                                unsigned index, int columns)
 {
-    const char *value = parameter->initial && *parameter->initial ? parameter->initial : "\"\"";
+    const struct parameter *parameter = &catalog[component->kind]->parameters[index];
+    char value[200] = "";
+    figures_add_default(&TEXT(value), frame->model, component, index);
     return UI_FIT(columns - ui_width(parameter->name),
                   PRINT("changed from the default %s", "변경됨, 기본값은 %s", value),
                   PRINT("default %s", "기본값 %s", value), SAY("changed", "변경됨"));
@@ -152,16 +154,17 @@ static const char *description(struct frame_context *frame, const struct paramet
 }
 
 static void draw_card(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                      const struct parameter *parameter, bool changed)
+                      const struct part *component, unsigned index, bool changed)
 {
+    const struct parameter *parameter = &catalog[component->kind]->parameters[index];
     bool editable = inspector_can_change(frame->model);
     const char *label = SAY("Change this setting", "이 설정 변경");
-    struct rect inside =
-        ui_frame(canvas, area, canvas->large ? 3 : 1,
-                 &(struct ui_frame){parameter->name,
-                                    changed ? default_text(frame, parameter, area.columns - 10)
-                                            : SAY("at its default", "기본값 사용 중"),
-                                    .border = editable ? STYLE_YOU : STYLE_LINE});
+    struct rect inside = ui_frame(
+        canvas, area, canvas->large ? 3 : 1,
+        &(struct ui_frame){parameter->name,
+                           changed ? default_text(frame, component, index, area.columns - 10)
+                                   : SAY("at its default", "기본값 사용 중"),
+                           .border = editable ? STYLE_YOU : STYLE_LINE});
     struct ui_button button = {"Enter", label, .primary = true, .padded = canvas->large};
     live_take_rows(&inside, canvas->large);
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, description(frame, parameter));
@@ -331,7 +334,8 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
         draw_card(
             frame, canvas,
             live_take_last_rows(&area, canvas->large ? ui_max(9, rows + 6) : ui_max(2, rows) + 2),
-            selected, settings.selected < settings.changed_count);
+            component, settings.order[settings.selected],
+            settings.selected < settings.changed_count);
     }
     area.columns = left;
     live_take_last_rows(&area, canvas->large);
