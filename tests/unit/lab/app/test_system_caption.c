@@ -144,7 +144,7 @@ static void the_caption_starts_with_the_root_cause(void **state)
         /* Only the consumers' writes wait for the disk, and no request waits for a consumer. */
         {QUEUE,
          "set db statement_cost=0.2ms;set mysql-1 fsync=8ms;set users rate=1200/s "
-         "connections=100;run 8",
+         "timeout=30s;run 8",
          "The server's CPU is saturated. Messages are waiting to be processed.", NULL},
         /* In the next four, a fault is present, but the symptom does not depend on it. */
         {QUEUE, "fill-disk mysql-1;set users rate=2000/s;run 5",
@@ -155,8 +155,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "Every request is failing."},
         {WRITER, "kill cache;set users rate=1200/s;run 3",
          "The connection pool of the server is exhausted. Redis is down.", NULL},
-        {CHAT, "slow-answers chat 20% by=2s;set users send=20/s;run 3",
-         "All STOMP handler threads of the server are busy. The server delays its responses. 9,000 "
+        {CHAT, "route send \"sleep 4ms\";slow-answers chat 20% by=2s;set users send=20/s;run 3",
+         "All STOMP handler threads of the server are busy. The server delays its responses. 9,074 "
          "messages are waiting.",
          NULL},
         {REQUEUE, "fill-disk db-1;run 8",
