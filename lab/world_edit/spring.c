@@ -7,6 +7,7 @@
 #include "lab/world_edit/calls.h"
 #include "lab/world_edit/wiring.h"
 #include "lab/session/language/script.h"
+#include "sim/net/connector.h"
 #include "sim/pairs.h"
 #include "sim/server/http/calls.h"
 

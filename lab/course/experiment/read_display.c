@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"
+#include "lab/session/snapshot/metric_name.h"
 
 static bool can_filters_overlap(const struct experiment_filter *a,
                                 const struct experiment_filter *b)
