@@ -1,4 +1,5 @@
 /* Gives a component the defaults of the program that a choice such as stack= names. */
+#include "sim/balancer/balancer.h"
 #include "sim/pairs.h"
 #include "sim/server/server.h"
 
@@ -16,10 +17,23 @@ static void select_redisson(const struct kind *kind, struct pairs *pairs)
     }
 }
 
+/* nginx proxies TCP with its stream module, whose proxy_timeout is longer than that of HTTP. */
+static void select_nginx_stream(struct pairs *pairs)
+{
+    if (pairs->given[BALANCER_PROGRAM] && pairs->values[BALANCER_PROGRAM] == BALANCER_NGINX &&
+        pairs->given[BALANCER_MODE] && pairs->values[BALANCER_MODE] == BALANCER_TCP &&
+        !pairs->given[BALANCER_TIMEOUT_SERVER]) {
+        pairs->given[BALANCER_TIMEOUT_SERVER] = true;
+        pairs->values[BALANCER_TIMEOUT_SERVER] = 600 * SECOND_NS;
+    }
+}
+
 void pairs_preset(const struct kind *kind, struct pairs *pairs)
 {
     if (kind == catalog[KIND_SERVER] || kind == catalog[KIND_WORKER])
         select_redisson(kind, pairs);
+    if (kind == catalog[KIND_BALANCER])
+        select_nginx_stream(pairs);
     for (const struct preset *row = kind->presets; row && row->choice != 0; row++) {
         if (!pairs->given[row->parameter] || pairs->values[row->parameter] != row->choice ||
             (pairs->given[row->sets] && !pairs->unset[row->sets]))
