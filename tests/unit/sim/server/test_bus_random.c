@@ -70,8 +70,10 @@ static void build(struct world *world, uint64_t seed, enum bus *bus)
     for (unsigned i = 1; i <= 3; i++) {
         const char *subscribe_target = *bus == BUS_REPLICA ? i == 1 ? "hub2" : "hub3" : names;
         say(world, "machine chat-%u", i);
-        say(world, "add server v%u on chat-%u stack=%s websocket=yes ping=10s slow_consumer=%s", i,
-            i, ONE_OF(stacks), ONE_OF(slow_consumer_policies));
+        say(world,
+            "add server v%u on chat-%u stack=%s websocket=yes max_message=unlimited ping=10s "
+            "slow_consumer=%s",
+            i, i, ONE_OF(stacks), ONE_OF(slow_consumer_policies));
         say(world, "set v%u so_keepalive=%s tcp_keepidle=5s", i,
             *bus < BUS_EXCHANGE ? "yes" : "no");
         say(world, "set v%u subscribe=%s %s=%s", i, subscribe_target,
