@@ -23,6 +23,9 @@ const storedFiles = tab => tab.page.evaluate(async () => {
   return Object.fromEntries([...files].map(([path, bytes]) => [path.split('/').pop(), new TextDecoder().decode(bytes)]));
 });
 
+/** The first line of an export names the format of the program that wrote it. */
+const records = exported => exported.replace(/^outage-progress \d+\n/, '');
+
 const releasedFiles = released => Object.fromEntries(
   Object.entries(released.indexedDB.files).map(([path, base64]) => [basename(path), Buffer.from(base64, 'base64').toString()]));
 
@@ -69,7 +72,7 @@ export default {
     const tab = await open('#compose', context);
     await tab.shows(/compose\.lab[^]*sessions/);
     await tab.shows('도움말');
-    assert.equal(await tab.exported(), released.exported);
+    assert.equal(records(await tab.exported()), records(released.exported));
   },
 
   // Lessons get reworded, so this checks the stored data and not what a lesson shows.
@@ -78,7 +81,7 @@ export default {
     const tab = await open('#coupons-2', context);
     await tab.shows(/coupons-2\.lab[^]*shop/);
     await tab.shows('도움말');
-    assert.equal(await tab.exported(), released.exported);
+    assert.equal(records(await tab.exported()), records(released.exported));
     assert.match(released.exported, /^attempt .*# tried .*set cache save=/m);
     assert.deepEqual(await storedFiles(tab), releasedFiles(released));
   },
@@ -88,7 +91,7 @@ export default {
     const tab = await open('#one-redis-2', context);
     await tab.shows(/one-redis-2\.lab[^]*cache/);
     await tab.shows('도움말');
-    assert.equal(await tab.exported(), released.exported);
+    assert.equal(records(await tab.exported()), records(released.exported));
     assert.match(released.exported, /^attempt .*# tried @f894b0a5,@d7f21ca9/m);
     assert.deepEqual(await storedFiles(tab), releasedFiles(released));
   },

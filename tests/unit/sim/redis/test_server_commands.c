@@ -46,7 +46,7 @@ static void info_has_lines_and_sections(void **unused)
 static void save_replies_when_it_is_done(void **unused)
 {
     (void)unused;
-    struct world *world = external_app_world("save=");
+    struct world *world = external_app_world("save= enable-debug-command=yes");
     app_request(world, 1, "DEBUG POPULATE 100000");
     app_send(world, 1, "SAVE");
     app_send(world, 2, "GET key:1");
