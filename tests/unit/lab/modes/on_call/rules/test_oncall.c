@@ -327,11 +327,11 @@ static void the_same_input_gives_the_same_output(void **state)
     char line[600];
     (void)state;
     for (int korean = 0; korean < 2; korean++) {
-        snprintf(
-            line, sizeof line,
-            "printf '\\n\\ntell lb-1 show stat\\nstart api-1\\n2\\nwait\\nescalate\\nx\\n\\n\\n\\n' |"
-            " \"$OUTAGE_PROGRAM\" on-call '%s' --plain --lang %s",
-            incident_folder, korean ? "ko" : "en");
+        snprintf(line, sizeof line,
+                 "printf '\\n\\ntell lb-1 show stat\\nstart "
+                 "api-1\\n2\\nwait\\nescalate\\nx\\n\\n\\n\\n' |"
+                 " \"$OUTAGE_PROGRAM\" on-call '%s' --plain --lang %s",
+                 incident_folder, korean ? "ko" : "en");
         assert_int_equal(shell_run(line, first, sizeof first), 0);
         assert_int_equal(shell_run(line, second, sizeof second), 0);
         assert_string_equal(first, second);
