@@ -16,7 +16,7 @@
 #define WORK_S  0.030
 
 struct change {
-    const char *experiment, *words[2], *compared;
+    const char *experiment, *words[3], *compared;
     int value; /* The row that is chosen. */
     double table_goal_s;
 };
@@ -30,11 +30,11 @@ static struct canvas canvas;
 
 static void open_changed_experiment(const struct change *change)
 {
-    const struct explore_request request = {.name = change->experiment,
-                                            .arguments = change->words,
-                                            .argument_count =
-                                                !!change->words[0] + !!change->words[1],
-                                            .compared_setting = change->compared};
+    const struct explore_request request = {
+        .name = change->experiment,
+        .arguments = change->words,
+        .argument_count = !!change->words[0] + !!change->words[1] + !!change->words[2],
+        .compared_setting = change->compared};
     if (explore_open_from_request(&model, &request))
         return;
     fprintf(stderr, "%s\n", model.message);
@@ -81,9 +81,11 @@ static void report_setting_change_latency(const struct change *change)
 {
     double moves[ROUNDS], rows[ROUNDS], tables[ROUNDS];
     char name[128] = "", label[160];
-    text_printf(&TEXT(name), "%s %s %s, by %s", change->experiment,
-                change->words[0] ? change->words[0] : "", change->words[1] ? change->words[1] : "",
-                change->compared);
+    struct text text = TEXT(name);
+    text_add(&text, change->experiment);
+    for (size_t i = 0; i < sizeof change->words / sizeof *change->words && change->words[i]; i++)
+        text_printf(&text, " %s", change->words[i]);
+    text_printf(&text, ", by %s", change->compared);
     for (int i = 0; i < ROUNDS; i++) {
         struct timing timing = time_setting_change(change);
         moves[i] = timing.move_s;
