@@ -126,11 +126,11 @@ class Properties(unittest.TestCase):
         ]:
             with self.subTest(settings=settings, start=start):
                 files = spring("") | container(settings, start)
-                self.assertEqual(server(files, "--one-host")["heap"], heap)
-                shown = subprocess.run([OUTAGE, "--lang", "en", "run", "-"], input=run(files, "import") + "show app\n",
-                                       capture_output=True, encoding="utf-8", check=True).stdout
-                size, unit = re.search(r"(?m)^  heap +([\d.]+) ?(\w*)", shown).groups()
-                self.assertAlmostEqual(float(size) / {"MiB": 1, "KiB": 2**10, "B": 2**20}[unit], int(heap[:-3]), delta=2)
+                for options in ([], ["--one-host"]):
+                    shown = subprocess.run([OUTAGE, "--lang", "en", "run", "-"], input=run(files, "import", *options) + "show app\n",
+                                           capture_output=True, encoding="utf-8", check=True).stdout
+                    size, unit = re.search(r"(?m)^  heap +([\d.]+) ?(\w*)", shown).groups()
+                    self.assertAlmostEqual(float(size) / {"MiB": 1, "KiB": 2**10, "B": 2**20}[unit], int(heap[:-3]), delta=2)
 
     def test_uwsgi_and_puma(self) -> None:
         rails = 'count = ENV.fetch("RAILS_MAX_THREADS") { 3 }\nthreads count, count\nworkers ENV.fetch("N", 4)\n'

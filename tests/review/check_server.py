@@ -202,8 +202,10 @@ expect app.up == 1
                    "heap=718MiB initial_heap=512MiB gc=")
         self.assertIn("ram=2GiB cores=1", self.check(container("mem_limit: 2g, cpus: 1"), "heap= initial_heap= gc="))
         self.check(container("mem_limit: 1g", "java -XX:+UseG1GC -jar app.jar"), "gc=g1")
-        shared = parameters_of(outage(container("mem_limit: 2g, cpus: 1"), "import", "--one-host", "."))
-        self.assertEqual([shared[name] for name in ("heap", "initial_heap", "gc")], ["512MiB", "32MiB", "serial"])
+        shared = outage(container("mem_limit: 2g, cpus: 1"), "import", "--one-host", ".")
+        shown = outage({"shared.lab": shared + "show app\n"}, "run", "shared.lab")
+        for setting in ("heap +512 ?MiB", "initial_heap +32 ?MiB", "gc +serial"):
+            self.assertRegex(shown, f"(?m)^  {setting}")
         self.check(container(command="java -Xms4g -jar app.jar"), "heap=4GiB initial_heap=4GiB")
 
     def test_other_jvm_options_are_named(self) -> None:
@@ -310,7 +312,8 @@ def samples() -> list[tuple[dict[str, str], str]]:
                  "spring.datasource.url=jdbc:mysql://db/a\nspring.data.redis.host=redis\nspring.data.redis.timeout=1s\n"
                  "spring.cache.type=redis\nserver.shutdown=immediate\nmanagement.server.port=9090\n"), ""),
             (app("websocket", "@EnableWebSocket class Chat {}"), ""),
-            (container("mem_limit: 1g, cpus: 1, restart: 'on-failure:3', stop_grace_period: 9s", "java -Xms64m -jar a.jar"), "--one-host"),
+            (container("mem_limit: 1g, cpus: 1, restart: 'on-failure:3', stop_grace_period: 9s", "java -Xms64m -XX:+UseG1GC -jar a.jar"),
+             "--one-host"),
             ({"app.yaml": DEPLOYMENT}, ""),
             ({"compose.yaml": """services:
   app: {image: shop, command: uvicorn app, mem_limit: 64m, depends_on: [shop]}
