@@ -219,6 +219,8 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
         return route_may_store_request_id(world,
                                           component_find(world, names_in(world, id, "route")),
                                           component_find(world, names_in(world, id, "history")));
+    if (strcmp(fact, "@monitor") == 0)
+        return component_next(world, 0, KIND_MONITOR) != 0;
     if (strcmp(fact, "@routes") == 0)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)
