@@ -11,6 +11,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/compose/start_script.h"
 #include "lab/tools/import/project/spring/applications.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
@@ -70,19 +71,14 @@ const char *service_enter(const struct compose *compose, const struct compose_se
 unsigned long compose_published_target(const struct compose *compose,
                                        const struct compose_service *service, unsigned long port)
 {
-    char mapping[24];
-    snprintf(mapping, sizeof mapping, "%lu:", port);
     for (yaml_value i = yaml_first(compose->yaml, compose_at(compose, service, "ports")); i;
          i = yaml_next(compose->yaml, i)) {
-        const char *text = yaml_text(compose->yaml, i), *at = text ? strstr(text, mapping) : NULL;
-        const char *published = yaml_text(compose->yaml, yaml_at(compose->yaml, i, "published"));
-        const char *target = yaml_text(compose->yaml, yaml_at(compose->yaml, i, "target"));
-        if (at && (at == text || at[-1] == ':'))
-            target = at + strlen(mapping);
-        else if (!published || strtoul(published, NULL, 10) != port)
+        const struct port_mapping ports = compose_port_mapping(compose, i);
+        if (ports.published == 0 || port < ports.published || port > ports.last_published)
             continue;
-        const unsigned long number = target ? strtoul(target, NULL, 10) : 0;
-        return number != 0 ? number : port;
+        if (ports.target == ports.last_target)
+            return ports.target;
+        return ports.target + (port - ports.published);
     }
     return 0;
 }
@@ -230,15 +226,9 @@ static void replicas_read(const struct compose *compose, struct compose_service 
     const struct yaml *yaml = compose->yaml;
     yaml_value replicas = compose_at(compose, service, "deploy.replicas");
     replicas = replicas ? replicas : compose_at(compose, service, "scale");
-    const char *text = yaml_text(yaml, replicas);
-    unsigned long count = text ? strtoul(text, NULL, 10) : 1;
-    service->replicas = count < REPLICAS_MAX ? (uint32_t)count : REPLICAS_MAX;
+    service->replicas = (uint32_t)compose_quantity(compose, replicas, QUANTITY_REPLICAS, 1);
     if (yaml_merge_of(yaml, service->levels[0]) == YAML_RESETS)
         service->replicas = 0;
-    if (count > REPLICAS_MAX)
-        compose_report_skipped(compose, yaml_line(yaml, replicas), service->name,
-                               "only 16 replicas were imported, which is the load balancer's limit",
-                               "로드 밸런서의 한도에 맞춰 레플리카를 16개만 가져왔습니다");
 }
 
 void compose_reserve(struct compose *compose, uint32_t count)
@@ -311,10 +301,15 @@ static void read_service(struct compose *compose, struct compose_service *servic
     compose_command_read(compose, service);
     mounts_read(compose, service);
     compose_identify(service);
-    replicas_read(compose, service);
     compose_volumes_read(compose, service);
     service->published = yaml_first(compose->yaml, compose_at(compose, service, "ports")) != 0;
-    if (!is_started(compose, service)) {
+    if (is_started(compose, service)) {
+        replicas_read(compose, service);
+        /* Only some projects need the port numbers, but an unreadable one always gets its note. */
+        for (yaml_value i = yaml_first(compose->yaml, compose_at(compose, service, "ports")); i;
+             i = yaml_next(compose->yaml, i))
+            compose_port_mapping(compose, i);
+    } else {
         service->type = PART_BESIDE;
         service->skip_reason = inactive_profile_reason;
     }

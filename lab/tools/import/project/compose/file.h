@@ -54,7 +54,7 @@ struct pod {
     uint32_t replicas;
     double cpus;           /* The limit, or 0. */
     uint64_t memory_bytes; /* The limit, or 0. */
-    unsigned long grace_s; /* 0 is the default. */
+    long grace_s;          /* -1 is the default. */
     char probes[640];      /* Parameters, each preceded by a space. */
     double requested_cpus; /* The request, or 0. */
     char autoscaler[96];   /* The parameters of its HPA, or "". */

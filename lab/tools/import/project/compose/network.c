@@ -7,6 +7,7 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/import/common/project.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
+#include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/compose/addresses.h"
 
 #define SPRING_DEFAULT_PORT     8080UL
@@ -212,14 +213,6 @@ void network_omit_placeholders(struct compose *compose)
     }
 }
 
-static unsigned long published_target_port(const struct yaml *yaml, yaml_value port)
-{
-    const char *text =
-        yaml_text(yaml, yaml_is_map(yaml, port) ? yaml_at(yaml, port, "target") : port);
-    const char *colon = text ? strrchr(text, ':') : NULL;
-    return port_or_default(colon ? colon + 1 : text, 0);
-}
-
 /* A port without a known listener most likely belongs to a proxy, and otherwise to an app. */
 static int network_guess_listener(const struct compose *compose,
                                   const struct compose_service *owner)
@@ -244,7 +237,8 @@ void network_assign_published_ports(struct compose *compose)
         owner->published = false;
         for (yaml_value port = yaml_first(yaml, compose_at(compose, owner, "ports")); port;
              port = yaml_next(yaml, port)) {
-            int listener = network_find_listener(compose, owner, published_target_port(yaml, port));
+            int listener =
+                network_find_listener(compose, owner, compose_port_mapping(compose, port).target);
             if (listener < 0)
                 listener = network_guess_listener(compose, owner);
             compose->services[listener].published = true;

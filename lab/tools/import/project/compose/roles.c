@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/tools/import/project/compose/network.h"
+#include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/spring/applications.h"
 
 /* Prometheus exporters have their default ports in this range. */
@@ -15,9 +16,7 @@ static bool publishes_only_metrics(const struct compose *compose,
     const struct yaml *yaml = compose->yaml;
     yaml_value first = yaml_first(yaml, compose_at(compose, service, "ports"));
     for (yaml_value i = first; i; i = yaml_next(yaml, i)) {
-        const char *text = yaml_text(yaml, yaml_is_map(yaml, i) ? yaml_at(yaml, i, "target") : i);
-        const char *colon = text ? strrchr(text, ':') : NULL;
-        unsigned long port = text ? strtoul(colon ? colon + 1 : text, NULL, 10) : 0;
+        const unsigned long port = compose_port_mapping(compose, i).target;
         if (port < 9100 || port > 9499)
             return false;
     }

@@ -8,52 +8,36 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/tools/import/project/compose/documents.h"
+#include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/spring/applications.h"
-#include "sim/monitor/promql.h"
 
 /* --- Machines --------------------------------------------------------------------------------- */
 
-/* Every unit is a power of 1024, as in Docker's units.RAMInBytes. */
-uint64_t compose_parse_size(const char *text)
-{
-    static const char units[] = "bkmgt";
-    char *end;
-    double number = strtod(text, &end);
-    char unit = *end;
-    if (unit >= 'A' && unit <= 'Z')
-        unit = (char)(unit - 'A' + 'a');
-    const char *found = unit > ' ' ? strchr(units, unit) : units;
-    for (long i = found ? found - units : 0; i > 0; i--)
-        number *= 1024;
-    return found && number >= 0 && number < 1e18 ? (uint64_t)number : 0;
-}
-
 /* Returns deploy.resources.limits.NAME, or else `legacy_key`, which version 2 of the format
  * used. */
-static const char *limit_of(const struct compose *compose, const struct compose_service *service,
-                            const char *name, const char *legacy_key)
+static yaml_value limit_of(const struct compose *compose, const struct compose_service *service,
+                           const char *name, const char *legacy_key)
 {
     char path[48];
     snprintf(path, sizeof path, "deploy.resources.limits.%s", name);
-    const char *text = yaml_text(compose->yaml, compose_at(compose, service, path));
-    return text ? text : yaml_text(compose->yaml, compose_at(compose, service, legacy_key));
+    const yaml_value value = compose_at(compose, service, path);
+    return value ? value : compose_at(compose, service, legacy_key);
 }
 
 uint64_t compose_memory_limit(const struct compose *compose, const struct compose_service *service)
 {
-    const char *memory = limit_of(compose, service, "memory", "mem_limit");
-    uint64_t bytes = service->pod ? service->pod->memory_bytes
-                     : memory     ? compose_parse_size(memory)
-                                  : 0;
-    return bytes >= 1 << 20 && bytes <= (uint64_t)64 << 40 ? bytes : 0;
+    if (service->pod)
+        return service->pod->memory_bytes;
+    return (uint64_t)compose_quantity(compose, limit_of(compose, service, "memory", "mem_limit"),
+                                      QUANTITY_COMPOSE_BYTES, 0);
 }
 
 unsigned compose_cpu_limit(const struct compose *compose, const struct compose_service *service)
 {
-    const char *cpus = limit_of(compose, service, "cpus", "cpus");
-    double cores = service->pod ? service->pod->cpus : cpus ? strtod(cpus, NULL) : 0;
-    return cores > 0 && cores <= 1024 ? (unsigned)(cores * 100 + 0.999) : 0;
+    const yaml_value cpus = limit_of(compose, service, "cpus", "cpus");
+    const double cores = service->pod ? service->pod->cpus
+                                      : compose_quantity(compose, cpus, QUANTITY_COMPOSE_CPUS, 0);
+    return (unsigned)(cores * 100 + 0.999);
 }
 
 static bool shares_host(const struct compose *compose, const struct compose_service *service)
@@ -202,10 +186,17 @@ static unsigned long max_attempts_of(const struct compose *compose,
 {
     const struct yaml *yaml = compose->yaml;
     yaml_value policy = yaml_at(yaml, compose_at(compose, service, "deploy"), "restart_policy");
-    const char *text = yaml_text(yaml, policy ? yaml_at(yaml, policy, "max_attempts")
-                                              : compose_at(compose, service, "restart"));
-    unsigned long attempts = text ? strtoul(text + strcspn(text, "0123456789"), NULL, 10) : 0;
-    return attempts <= 1000 ? attempts : 0;
+    if (policy)
+        return (unsigned long)compose_quantity(compose, yaml_at(yaml, policy, "max_attempts"),
+                                               QUANTITY_ATTEMPTS, 0);
+
+    const yaml_value restart = compose_at(compose, service, "restart");
+    const char *text = yaml_text(yaml, restart);
+    if (!text || !strchr(text, ':'))
+        return 0;
+    const struct quantity attempts = {yaml, restart, document_of(compose, restart)->path,
+                                      strcspn(text, ":") + 1};
+    return (unsigned long)container_quantity(compose->import, attempts, QUANTITY_ATTEMPTS, 0);
 }
 
 /* --- Generating a service --------------------------------------------------------------------- */
@@ -275,29 +266,29 @@ static void write_container_settings(const struct compose *compose,
 {
     FILE *out = compose->world;
     const char *restart = restart_policy_of(compose, service);
-    const char *grace = yaml_text(compose->yaml, compose_at(compose, service, "stop_grace_period"));
-    uint64_t grace_ns = grace ? promql_parse_duration(grace, strlen(grace)) : 0,
-             memory = compose_memory_limit(compose, service);
+    const double grace_ns = compose_quantity(
+        compose, compose_at(compose, service, "stop_grace_period"), QUANTITY_COMPOSE_NS, -1);
+    uint64_t memory = compose_memory_limit(compose, service);
     unsigned cpu = compose_cpu_limit(compose, service);
     if (service->is_ephemeral && compose_has_data_files(service))
         fputs(" storage=ephemeral", out);
     if (service->pod) {
         fprintf(out, " restart=always restart_by=kubernetes%s", service->pod->probes);
-        if (service->pod->grace_s > 0)
-            fprintf(out, " terminationGracePeriodSeconds=%lu", service->pod->grace_s);
+        if (service->pod->grace_s >= 0)
+            fprintf(out, " terminationGracePeriodSeconds=%ld", service->pod->grace_s);
     }
     if (!service->value)
         return;
     if (restart)
         fprintf(out, " restart=%s", restart);
     fputs(" restart_by=docker", out);
-    if (grace_ns != 0 && grace_ns <= 86400 * SECOND_NS)
-        plan_write_setting(out, "TimeoutStopSec", grace_ns, UNIT_DURATION);
+    if (grace_ns >= 0)
+        plan_write_setting(out, "TimeoutStopSec", (uint64_t)(grace_ns + 0.5), UNIT_DURATION);
     if (restart && max_attempts_of(compose, service) > 0)
         plan_write_setting(out, "MaximumRetryCount", max_attempts_of(compose, service), UNIT_COUNT);
     if (shares_host(compose, service) && cpu > 0)
         fprintf(out, " cpu_limit=%u.%02u", cpu / 100, cpu % 100);
-    if (shares_host(compose, service) && memory >= 6 << 20)
+    if (shares_host(compose, service) && memory > 0)
         plan_write_setting(out, "memory_limit", memory, UNIT_SIZE);
 }
 

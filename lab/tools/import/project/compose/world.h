@@ -21,9 +21,6 @@ void compose_assign_machine(struct compose *compose, struct compose_service *ser
  * MACHINE`. */
 void compose_component_begin(struct compose *compose, struct compose_service *service,
                              const char *kind, const char *name);
-/* Parses a size such as 512M, 1g or 1.5GB as Docker and the JVM do. Returns 0 if the text is not
- * a size. */
-uint64_t compose_parse_size(const char *text);
 /* Returns 0 if there is no limit. */
 uint64_t compose_memory_limit(const struct compose *compose, const struct compose_service *service);
 /* Returns the CPU limit in hundredths of a core, or 0. */

@@ -4,6 +4,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/compose/world.h"
 #include "lab/tools/import/project/kubernetes/pod_volumes.h"
 #include "lab/tools/import/common/project.h"
@@ -13,6 +14,7 @@
 #define WORKLOADS_MAX 100U
 
 struct object {
+    struct import *import;
     struct yaml *yaml;
     yaml_value root;
     const char *file, *kind, *name;
@@ -58,6 +60,7 @@ static const struct object *object_find(const struct manifests *manifests, const
 
 static void object_add(struct manifests *manifests, struct object object)
 {
+    object.import = manifests->compose->import;
     object.kind = text_at(&object, 0, "kind");
     object.name = text_at(&object, 0, "metadata.name");
     if (!object.name[0] || manifests->count == OBJECTS_MAX)
@@ -220,23 +223,11 @@ static void config_maps_read(const struct manifests *manifests, const struct obj
     }
 }
 
-/* Parses a quantity such as 500m, 512Mi or 1G. */
-static double quantity_of(const char *text)
+static double number_at(const struct object *object, yaml_value from, const char *path,
+                        enum quantity_type type, double fallback)
 {
-    char *suffix;
-    double number = strtod(text, &suffix);
-    const char *unit = *suffix ? strchr("kMGT", *suffix == 'K' ? 'k' : *suffix) : NULL;
-    for (size_t powers = unit ? 5 - strlen(unit) : 0; powers > 0; powers--)
-        number *= suffix[1] == 'i' ? 1024 : 1000;
-    number = *suffix == 'm' ? number / 1000 : number;
-    return number > 0 && number < 1e15 ? number : 0;
-}
-
-static unsigned long number_at(const struct object *object, yaml_value from, const char *path,
-                               unsigned long max)
-{
-    unsigned long number = strtoul(text_at(object, from, path), NULL, 10);
-    return number < max ? number : max;
+    const struct quantity quantity = {object->yaml, at(object, from, path), object->file, 0};
+    return container_quantity(object->import, quantity, type, fallback);
 }
 
 /* Returns the path of an httpGet probe or the URL in an exec probe's command, or "". */
@@ -269,10 +260,12 @@ static void probe_read(const struct object *workload, yaml_value container, cons
                 !path[0]                                    ? "tcp"
                 : health && strchr(" \n\"'|;?", health[16]) ? "/actuator/health"
                                                             : "/health");
-    for (size_t i = 0; i < sizeof timings / sizeof *timings; i++)
-        if (number_at(workload, probe, timings[i], 3600) > 0)
-            text_printf(&out, " %s_%s=%lu", name, timings[i],
-                        number_at(workload, probe, timings[i], 3600));
+    for (size_t i = 0; i < sizeof timings / sizeof *timings; i++) {
+        /* Kubernetes replaces a zero with the default too. */
+        const double number = number_at(workload, probe, timings[i], QUANTITY_POD_PROBE, 0);
+        if (number > 0)
+            text_printf(&out, " %s_%s=%lu", name, timings[i], (unsigned long)number);
+    }
     if (!path[0] && service->type == PART_SERVER && !at(workload, probe, "tcpSocket"))
         import_assume(service->import,
                       tr(service->import->language, "The %s of %s is simulated as a TCP check.",
@@ -331,14 +324,16 @@ static bool has_ingress(const struct manifests *manifests, const char *name)
 
 static void autoscaler_read(const struct object *hpa, struct pod *pod)
 {
-    unsigned long min = number_at(hpa, 0, "spec.minReplicas", 100),
-                  max = number_at(hpa, 0, "spec.maxReplicas", 100);
-    double percent = (double)number_at(hpa, 0, "spec.targetCPUUtilizationPercentage", 10000),
+    unsigned long min = (unsigned long)number_at(hpa, 0, "spec.minReplicas", QUANTITY_POD_SCALE, 0),
+                  max = (unsigned long)number_at(hpa, 0, "spec.maxReplicas", QUANTITY_POD_SCALE, 0);
+    double percent =
+               number_at(hpa, 0, "spec.targetCPUUtilizationPercentage", QUANTITY_POD_PERCENT, 0),
            cpus = 0;
     EACH(metric, hpa, 0, "spec.metrics")
     if (strcmp(text_at(hpa, metric, "resource.name"), "cpu") == 0) {
-        percent = (double)number_at(hpa, metric, "resource.target.averageUtilization", 10000);
-        cpus = quantity_of(text_at(hpa, metric, "resource.target.averageValue"));
+        percent =
+            number_at(hpa, metric, "resource.target.averageUtilization", QUANTITY_POD_PERCENT, 0);
+        cpus = number_at(hpa, metric, "resource.target.averageValue", QUANTITY_POD_CPUS, 0);
     }
     /* Kubernetes measures against the request, which defaults to the limit.  The simulator measures
      * against the pod's host, which has the limit or else two cores. */
@@ -395,14 +390,15 @@ static void workload_read(const struct manifests *manifests, const struct object
     struct pod *pod = service->pod = xcalloc(1, sizeof *pod);
     service->is_external = false;
     service->image = text_at(workload, container, "image");
-    pod->replicas = replicas ? (uint32_t)number_at(workload, 0, "spec.replicas", REPLICAS_MAX) : 1;
+    pod->replicas = (uint32_t)number_at(workload, 0, "spec.replicas", QUANTITY_REPLICAS, 1);
     pod->replicas_source = replicas ? source_of(workload, replicas) : service->source;
-    pod->cpus = quantity_of(text_at(workload, container, "resources.limits.cpu"));
+    pod->cpus = number_at(workload, container, "resources.limits.cpu", QUANTITY_POD_CPUS, 0);
     pod->memory_bytes =
-        (uint64_t)quantity_of(text_at(workload, container, "resources.limits.memory"));
-    pod->grace_s =
-        number_at(workload, 0, "spec.template.spec.terminationGracePeriodSeconds", 86400);
-    pod->requested_cpus = quantity_of(text_at(workload, container, "resources.requests.cpu"));
+        (uint64_t)number_at(workload, container, "resources.limits.memory", QUANTITY_POD_BYTES, 0);
+    pod->grace_s = (long)number_at(workload, 0, "spec.template.spec.terminationGracePeriodSeconds",
+                                   QUANTITY_POD_GRACE_S, -1);
+    pod->requested_cpus =
+        number_at(workload, container, "resources.requests.cpu", QUANTITY_POD_CPUS, 0);
     environment_read(manifests, workload, container, service);
     command_read(workload, container, service);
     config_maps_read(manifests, workload, container, service);
