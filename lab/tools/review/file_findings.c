@@ -45,14 +45,14 @@ static void no_effect_finding_add(struct review *review, const struct fact *fact
         finding_cite_text(finding, BASIS_READ,
                           &(struct fact){.file = fact->related_file, .line = fact->related_line},
                           text);
-    finding_add_fix(finding, fact->remedy ? fact->remedy : TR("Delete the setting", "설정 삭제"),
-                    review_blocking_read(review, fact->component, fact->target)
-                        ? TR("The value is longer than every blocking read that it applies to.",
-                             "값이 적용 대상인 모든 블로킹 읽기보다 길어야 합니다.")
-                        : TR("You still want this value.", "지금도 필요한 값이어야 합니다."),
-                    TR("The app runs without it today, so test it under load.",
-                       "지금은 이 값 없이 동작하므로 부하 테스트가 필요합니다."))
-        ->is_recommended = true;
+    finding_recommend(finding, FIX_EFFECTIVE_SETTING,
+                      fact->remedy ? fact->remedy : TR("Delete the setting", "설정 삭제"),
+                      review_blocking_read(review, fact->component, fact->target)
+                          ? TR("The value is longer than every blocking read that it applies to.",
+                               "값이 적용 대상인 모든 블로킹 읽기보다 길어야 합니다.")
+                          : TR("You still want this value.", "지금도 필요한 값이어야 합니다."),
+                      TR("The app runs without it today, so test it under load.",
+                         "지금은 이 값 없이 동작하므로 부하 테스트가 필요합니다."));
 }
 
 /* An image may declare a VOLUME, but that volume is anonymous, so a new container gets a
@@ -76,8 +76,7 @@ static void no_volume_finding_add(struct review *review, const struct fact *fact
     char change[REVIEW_TEXT_BYTES];
     text_printf(&TEXT(change), TR("Mount a named volume at %s", "%s에 이름 있는 볼륨 마운트"),
                 fact->detail);
-    const struct fix_description description = volume_fix_description(review, id, change);
-    finding_add_fix(finding, description.change, description.precondition, description.risk)
+    finding_add_fix(finding, volume_fix_description(review, id, FIX_NAMED_VOLUME, change))
         ->is_recommended = true;
 }
 
@@ -106,8 +105,7 @@ static void empty_dir_finding_add(struct review *review, const struct fact *fact
     text_printf(&TEXT(change),
                 TR("Mount a PersistentVolumeClaim at %s", "%s에 PersistentVolumeClaim 마운트"),
                 fact->detail);
-    const struct fix_description description = volume_fix_description(review, id, change);
-    finding_add_fix(finding, description.change, description.precondition, description.risk)
+    finding_add_fix(finding, volume_fix_description(review, id, FIX_VOLUME_CLAIM, change))
         ->is_recommended = true;
 }
 
@@ -151,42 +149,49 @@ static void no_upgrade_finding_add(struct review *review, const struct fact *fac
         text_add(&consequence, TR(" SockJS clients fall back to HTTP.",
                                   " SockJS 클라이언트는 HTTP 전송으로 폴백합니다."));
     }
-    finding_add_fix(finding,
-                    "proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; "
-                    "proxy_set_header Connection \"upgrade\"; proxy_set_header Host $http_host;",
-                    TR("Each line appears once in the location of the WebSocket endpoint.",
-                       "WebSocket 엔드포인트의 location에 각 줄이 한 번씩 있어야 합니다."),
-                    TR("A location that sets any header inherits none, so repeat the others there.",
-                       "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
-                       "다시 적어야 합니다."))
-        ->is_recommended = true;
+    finding_recommend(
+        finding, FIX_UPGRADE_HEADERS,
+        "proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; "
+        "proxy_set_header Connection \"upgrade\"; proxy_set_header Host $http_host;",
+        TR("Each line appears once in the location of the WebSocket endpoint.",
+           "WebSocket 엔드포인트의 location에 각 줄이 한 번씩 있어야 합니다."),
+        TR("A location that sets any header inherits none, so repeat the others there.",
+           "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
+           "다시 적어야 합니다."));
 }
 
-#define REJECTION_HOST_FIX "proxy_set_header Host $host;"
+/* $host has no port, so on any port but the default, Spring would find that Origin differs. */
+#define REJECTION_HOST_FIX "proxy_set_header Host $http_host;"
 
 static const struct {
+    enum fix_kind kind;
     struct words consequence, fix;
 } proxy_rejections[] = {
-    [REJECTION_HOST] = {{{"Tomcat responds to every request with 400, because its Host is invalid.",
+    [REJECTION_HOST] = {FIX_HOST_HEADER,
+                        {{"Tomcat responds to every request with 400, because its Host is invalid.",
                           "Host가 올바르지 않아 Tomcat이 모든 요청에 400으로 응답합니다."}},
                         {{REJECTION_HOST_FIX, REJECTION_HOST_FIX}}},
     [REJECTION_HANDSHAKE_HOST] =
-        {{{"Tomcat responds to every WebSocket handshake with 400, because its Host is invalid.",
+        {FIX_HOST_HEADER,
+         {{"Tomcat responds to every WebSocket handshake with 400, because its Host is invalid.",
            "Host가 올바르지 않아 Tomcat이 모든 WebSocket 핸드셰이크에 400으로 응답합니다."}},
          {{REJECTION_HOST_FIX, REJECTION_HOST_FIX}}},
     [REJECTION_PATH] =
-        {{{"No WebSocket handshake reaches the endpoint, because the app receives another path.",
+        {FIX_PROXY_PATH,
+         {{"No WebSocket handshake reaches the endpoint, because the app receives another path.",
            "앱이 다른 경로를 받으므로 WebSocket 핸드셰이크가 엔드포인트에 도달하지 못합니다."}},
          {{"Remove the path, including a single /, from proxy_pass",
            "proxy_pass에서 끝의 /를 포함한 경로 삭제"}}},
     [REJECTION_ORIGIN] =
-        {{{"Spring responds to every browser's WebSocket handshake with 403, because it compares "
+        {FIX_HOST_HEADER,
+         {{"Spring responds to every browser's WebSocket handshake with 403, because it compares "
            "Origin with Host.",
            "Spring이 Origin과 Host를 비교하므로 브라우저의 모든 WebSocket 핸드셰이크에 403으로 "
            "응답합니다."}},
-         {{"proxy_set_header Host $http_host;", "proxy_set_header Host $http_host;"}}},
+         {{REJECTION_HOST_FIX, REJECTION_HOST_FIX}}},
     [REJECTION_SCHEME] =
-        {{{"Spring responds to every browser's WebSocket handshake with 403, because its origin "
+        {FIX_FORWARDED_PROTO,
+         {{"Spring responds to every browser's WebSocket handshake with 403, because its origin "
            "check includes the scheme.",
            "Spring이 Origin의 스킴까지 비교하므로 브라우저의 모든 WebSocket 핸드셰이크에 403으로 "
            "응답합니다."}},
@@ -194,6 +199,7 @@ static const struct {
            "proxy_set_header X-Forwarded-Proto $scheme; 및 "
            "server.forward-headers-strategy=native"}}},
     [REJECTION_KEY] = {
+        FIX_WEBSOCKET_KEY,
         {{"Spring rejects every WebSocket handshake without the browser's key and version.",
           "브라우저가 보낸 키와 버전이 없으면 Spring이 모든 WebSocket 핸드셰이크를 거절합니다."}},
         {{"Delete the proxy_set_header lines for Sec-WebSocket headers",
@@ -213,13 +219,14 @@ static void proxy_rejected_finding_add(struct review *review, const struct fact 
                     "브라우저가 이 location을 사용하며, 앱에 이를 보정하는 필터가 없습니까?"));
 
     text_add(&TEXT(finding->consequence), proxy_rejections[fact->number].consequence.in[language]);
-    finding_add_fix(finding, proxy_rejections[fact->number].fix.in[language],
-                    TR("This location sets each header only once.",
-                       "이 location에서 각 헤더를 한 번만 설정해야 합니다."),
-                    TR("A location that sets any header inherits none, so repeat the others there.",
-                       "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
-                       "다시 적어야 합니다."))
-        ->is_recommended = true;
+    finding_recommend(
+        finding, proxy_rejections[fact->number].kind,
+        proxy_rejections[fact->number].fix.in[language],
+        TR("This location sets each header only once.",
+           "이 location에서 각 헤더를 한 번만 설정해야 합니다."),
+        TR("A location that sets any header inherits none, so repeat the others there.",
+           "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
+           "다시 적어야 합니다."));
 }
 
 static void no_chat_bus_finding_add(struct review *review, const struct fact *fact)
@@ -240,14 +247,13 @@ static void no_chat_bus_finding_add(struct review *review, const struct fact *fa
                 "others miss the message, and no error is logged.",
                 "심플 브로커는 같은 인스턴스의 사용자에게만 전달하므로, 버스가 없으면 다른 "
                 "사용자는 메시지를 받지 못하고 에러도 남지 않습니다."));
-    finding_add_fix(
-        finding,
+    finding_recommend(
+        finding, FIX_CHAT_BUS,
         TR("Send chat messages through Redis Pub/Sub", "채팅 메시지를 Redis Pub/Sub으로 전달"),
         TR("Every instance subscribes, and passes the messages to its own users.",
            "모든 인스턴스가 구독하고, 받은 메시지를 자신의 사용자에게 전달해야 합니다."),
         TR("An instance misses the messages that are published while it is disconnected.",
-           "구독이 끊긴 동안 발행된 메시지는 받지 못합니다."))
-        ->is_recommended = true;
+           "구독이 끊긴 동안 발행된 메시지는 받지 못합니다."));
 }
 
 static void exporter_up_finding_add(struct review *review, const struct fact *fact)
@@ -272,12 +278,11 @@ static void exporter_up_finding_add(struct review *review, const struct fact *fa
            "Prometheus가 수집하는 익스포터는 계속 응답하므로 up은 1로 남고 %s만 0이 됩니다."),
         fact->target);
     text_printf(&TEXT(change), TR("Add an alert on %s == 0", "%s == 0 알림 추가"), fact->target);
-    finding_add_fix(finding, change,
-                    TR("The alert on up stays, because it detects a dead exporter.",
-                       "익스포터 다운을 감지하는 up 알림은 그대로 둡니다."),
-                    TR("It also fires if the exporter's address or password is wrong.",
-                       "익스포터에 설정한 주소나 비밀번호가 틀려도 알림이 발생합니다."))
-        ->is_recommended = true;
+    finding_recommend(finding, FIX_EXPORTER_ALERT, change,
+                      TR("The alert on up stays, because it detects a dead exporter.",
+                         "익스포터 다운을 감지하는 up 알림은 그대로 둡니다."),
+                      TR("It also fires if the exporter's address or password is wrong.",
+                         "익스포터에 설정한 주소나 비밀번호가 틀려도 알림이 발생합니다."));
 }
 
 void file_findings_collect(struct review *review)

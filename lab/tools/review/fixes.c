@@ -21,9 +21,7 @@ struct review_fix *fix_try(const struct planner *planner, struct fix_description
     if (finding->fix_count == REVIEW_FIXES_MAX || !commands[0] ||
         strlen(commands) + 1 >= sizeof finding->fixes->commands)
         return NULL;
-    struct review_fix *fix =
-        finding_add_fix(finding, description.change, description.precondition, description.risk);
-    fix->is_trial_value = description.is_trial_value;
+    struct review_fix *fix = finding_add_fix(finding, description);
     text_add(&TEXT(fix->commands), commands);
     trial_add(planner->review, TRIAL_FAULT, commands, &planner->origin->trial->target)->fix = fix;
     return fix;
@@ -52,8 +50,9 @@ static void replicas_plan(const struct planner *planner, bool is_single)
 {
     struct review *review = planner->review;
     const struct fix_description add_replica = {
-        TR("replicas: 2 (or minReplicas of an HPA), with a readinessProbe",
-           "replicas: 2(HPA가 있으면 minReplicas), 그리고 readinessProbe"),
+        FIX_REPLICAS,
+        TR("replicas: 2 (or minReplicas of an HPA), and a readinessProbe with periodSeconds: 2",
+           "replicas: 2(HPA가 있으면 minReplicas), 그리고 periodSeconds: 2인 readinessProbe"),
         TR("The app keeps no state in memory or on its own disk, and its scheduled jobs take a "
            "shared lock, as with ShedLock.",
            "앱이 메모리나 로컬 디스크에 상태를 두지 않고, 스케줄 작업은 ShedLock 같은 분산 락을 "
@@ -62,14 +61,18 @@ static void replicas_plan(const struct planner *planner, bool is_single)
            "락이 없는 스케줄 작업은 두 번 실행되고 DB 커넥션은 두 배가 됩니다."),
         false};
     const struct fix_description add_probe = {
+        FIX_READINESS_PROBE,
         TR("A readinessProbe with periodSeconds: 2", "periodSeconds: 2인 readinessProbe"),
         TR("The probe checks only the pod itself.", "프로브가 파드 자체만 검사해야 합니다."),
         TR("A pod that is only slow stops receiving requests.",
            "느릴 뿐인 파드도 요청을 받지 못하게 됩니다."),
         false};
-    fix_try_settings(planner, is_single ? add_replica : add_probe,
-                     is_single ? "replicas=2 readinessProbe=/health readiness_periodSeconds=2"
-                               : "readinessProbe=/health readiness_periodSeconds=2");
+    /* A node without power runs no probes, so its pods receive requests until it is NotReady. */
+    if (is_single)
+        fix_try_settings(planner, add_replica,
+                         "replicas=2 readinessProbe=/health readiness_periodSeconds=2");
+    else if (planner->finding->fault != SPOF_POWER_CUT)
+        fix_try_settings(planner, add_probe, "readinessProbe=/health readiness_periodSeconds=2");
 }
 
 static void proxy_plan(const struct planner *planner, uint32_t proxy)
@@ -87,6 +90,7 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
              review_name(review, proxy));
     fix_try(planner,
             (struct fix_description){
+                FIX_PROXY_TIMEOUTS,
                 TR("Shorten proxy_read_timeout and proxy_connect_timeout",
                    "proxy_read_timeout과 proxy_connect_timeout 단축"),
                 TR("You have measured the slowest normal response and stay above it.",
@@ -210,7 +214,7 @@ static void restart_plan(const struct planner *planner)
                 "멈춰 있습니다."));
     supervisor_plan(
         planner, "restart",
-        (struct fix_description){"restart: unless-stopped",
+        (struct fix_description){FIX_RESTART_POLICY, "restart: unless-stopped",
                                  TR("The service should run all the time, and no script "
                                     "restarts it or waits for it to exit.",
                                     "항상 실행되어야 하고 재시작하거나 종료를 확인하는 "
@@ -233,6 +237,7 @@ static void liveness_plan(const struct planner *planner)
     supervisor_plan(
         planner, "livenessProbe",
         (struct fix_description){
+            FIX_LIVENESS_PROBE,
             TR("A livenessProbe that checks only the app, such as /actuator/health/liveness",
                "앱 자체만 검사하는 livenessProbe(예: /actuator/health/liveness)"),
             TR("The path exists and needs no login.", "해당 경로가 있고 인증 없이 열려야 합니다."),
@@ -289,6 +294,12 @@ static const char *outcome_of(const struct review *review, const struct finding_
         [HARM_LONG_WAIT] = TR("requests fail fast", "요청이 빨리 실패"),
         [HARM_STAYS_DOWN] = TR("the containers start again", "컨테이너가 다시 시작됨"),
         [HARM_FAILURES] = TR("almost all requests succeed", "거의 모든 요청이 성공")};
+    const char *const reduced_texts[] = {
+        [HARM_CASCADE] = TR("fewer unrelated requests fail", "무관한 요청의 실패 감소"),
+        [HARM_RESTARTS] = TR("fewer pods are restarted", "파드 재시작 감소"),
+        [HARM_LOSS] = TR("fewer writes are lost", "쓰기 유실 감소"),
+        [HARM_LONG_WAIT] = TR("fewer requests time out", "타임아웃되는 요청 감소"),
+        [HARM_FAILURES] = TR("fewer requests fail", "실패하는 요청 감소")};
     if (harm != HARM_LOSS && harm != HARM_STAYS_DOWN && counts->requests > 0 &&
         after * 50 <= before && counts->failed + counts->unrelated_failed == 0)
         return TR("all requests succeed", "모든 요청이 성공");
@@ -296,9 +307,7 @@ static const char *outcome_of(const struct review *review, const struct finding_
         return resolved_texts[harm];
     if (2 * after > before)
         return TR("this alone is not enough", "이것만으로는 부족함");
-    return harm == HARM_LOSS       ? TR("fewer writes are lost", "쓰기 유실 감소")
-           : harm == HARM_RESTARTS ? TR("fewer pods are restarted", "파드 재시작 감소")
-                                   : TR("fewer requests are affected", "영향받는 요청 감소");
+    return reduced_texts[harm];
 }
 
 void fixes_evaluate(struct review *review, struct finding_draft *draft)

@@ -10,13 +10,13 @@
 #include "sim/engine/ascii.h"
 
 struct fix_description volume_fix_description(const struct review *review, uint32_t id,
-                                              const char *change)
+                                              enum fix_kind fix, const char *change)
 {
     const struct world *world = review->search->world;
     const enum kind_id kind = component_at(world, id)->kind;
     bool has_peer = component_next(world, component_next(world, 0, kind), kind) != 0;
     return (struct fix_description){
-        change,
+        fix, change,
         TR("You back up the data first and restore it afterwards.",
            "데이터를 먼저 백업하고 나중에 복원해야 합니다."),
         kind == KIND_KAFKA
@@ -67,7 +67,7 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
         struct review_fix *fix = fix_try_settings(
             planner,
             (struct fix_description){
-                change,
+                is_always ? FIX_AOF_ALWAYS : FIX_AOF, change,
                 TR("A new container gets the same data directory, which has room for the AOF, and "
                    "you have a backup.",
                    "새 컨테이너도 같은 데이터 디렉터리를 쓰고, AOF용 공간과 백업이 있어야 합니다."),
@@ -192,8 +192,8 @@ static bool durability_plan(const struct planner *planner, bool is_ephemeral)
         fix_try_settings(
             planner,
             is_ephemeral
-                ? volume_fix_description(review, planner->id, change)
-                : (struct fix_description){change,
+                ? volume_fix_description(review, planner->id, FIX_DURABLE_COMMITS, change)
+                : (struct fix_description){FIX_DURABLE_COMMITS, change,
                                            TR("The disk can sustain an fsync for each commit.",
                                               "디스크가 커밋마다 fsync를 감당할 수 있어야 합니다."),
                                            TR("Commits become slower.", "커밋이 느려집니다."),
@@ -243,7 +243,8 @@ void loss_plan(const struct planner *planner)
         text_printf(&TEXT(change),
                     TR("Mount a persistent volume at %s", "%s에 퍼시스턴트 볼륨 마운트"),
                     storage->detail);
-        fix_try_settings(planner, volume_fix_description(review, planner->id, change),
+        fix_try_settings(planner,
+                         volume_fix_description(review, planner->id, FIX_PERSISTENT_VOLUME, change),
                          "storage=disk");
     }
     finding->lesson = is_sql ? "commit" : "queue";

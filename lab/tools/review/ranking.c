@@ -31,6 +31,16 @@ const char *finding_kind_name(enum finding_kind kind)
     return finding_kinds[kind].name;
 }
 
+const char *review_fix_id(const struct review_fix *fix)
+{
+    static const char *const ids[] = {
+#define FIX(name, id) id,
+#include "lab/tools/review/fixes.def"
+#undef FIX
+    };
+    return ids[fix->kind];
+}
+
 const char *review_scope(enum language language)
 {
     return tr(
@@ -98,14 +108,25 @@ const struct fact *review_unknown(const struct review *review, const char *compo
     return fact ? fact : review_unmatched(review, component);
 }
 
-struct review_fix *finding_add_fix(struct review_finding *finding, const char *change,
-                                   const char *precondition, const char *risk)
+struct review_fix *finding_add_fix(struct review_finding *finding,
+                                   struct fix_description description)
 {
     assert(finding->fix_count < REVIEW_FIXES_MAX);
     struct review_fix *fix = &finding->fixes[finding->fix_count++];
-    text_add(&TEXT(fix->change), change);
-    text_add(&TEXT(fix->precondition), precondition);
-    text_add(&TEXT(fix->risk), risk);
+    fix->kind = description.kind;
+    fix->is_trial_value = description.is_trial_value;
+    text_add(&TEXT(fix->change), description.change);
+    text_add(&TEXT(fix->precondition), description.precondition);
+    text_add(&TEXT(fix->risk), description.risk);
+    return fix;
+}
+
+struct review_fix *finding_recommend(struct review_finding *finding, enum fix_kind kind,
+                                     const char *change, const char *precondition, const char *risk)
+{
+    struct review_fix *fix =
+        finding_add_fix(finding, (struct fix_description){kind, change, precondition, risk, false});
+    fix->is_recommended = true;
     return fix;
 }
 

@@ -88,6 +88,7 @@ static void write_json_finding(struct json *json, const struct review_finding *f
     for (uint32_t i = 0; i < finding->fix_count; i++) {
         const struct review_fix *fix = &finding->fixes[i];
         json_open(json, NULL, '{');
+        json_string(json, "id", review_fix_id(fix));
         json_string(json, "change", fix->change);
         json_string(json, "precondition", fix->precondition);
         json_string(json, "risk", fix->risk);
@@ -128,6 +129,7 @@ void review_write_json(const struct review *review, FILE *out)
     json_close(&json, ']');
     write_json_optional_string(&json, "shared_host", review->shared_host);
     write_json_optional_string(&json, "trouble", review->error_message);
+    json_string(&json, "world", review->world);
     json_u64(&json, "faults_tried", review->faults_tried);
     json_open(&json, "findings", '[');
     for (uint32_t i = 0; i < review->finding_count; i++)

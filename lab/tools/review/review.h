@@ -53,7 +53,14 @@ struct review_evidence {
     enum fact_basis basis;
 };
 
+enum fix_kind {
+#define FIX(name, id) FIX_##name,
+#include "lab/tools/review/fixes.def"
+#undef FIX
+};
+
 struct review_fix {
+    enum fix_kind kind;
     /* In the user's terms, such as "spring.data.redis.timeout: 200ms". */
     char change[REVIEW_TEXT_BYTES];
     char precondition[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES]; /* One sentence each. */
@@ -167,6 +174,7 @@ struct review {
 
 /* Returns the kind's stable name in JSON, such as "http-in-transaction". */
 const char *finding_kind_name(enum finding_kind kind);
+const char *review_fix_id(const struct review_fix *fix);
 
 /* Returns a description of what a review checks and what it misses. Every form of the report
  * shows it. */

@@ -81,6 +81,9 @@ const char *review_name(const struct review *review, uint32_t id);
 const char *review_label_of(const struct review *review, uint32_t id);
 const struct fact *review_fact(const struct review *review, uint32_t id, const char *key,
                                const char *target);
+/* Returns true for a Service, which only forwards requests, and for a Deployment's additional pods,
+ * which the user regards as one component. */
+bool review_is_hidden(const struct review *review, uint32_t id);
 bool review_is_machine(const struct review *review, const struct spof_part *component);
 bool review_is_sql(const struct world *world, uint32_t id);
 /* Fills `components`, `shared_host` and what the search needs to know about the world. */
@@ -159,6 +162,12 @@ void trial_free(struct trial *trial);
 
 /* --- ranking.c --- */
 
+struct fix_description {
+    enum fix_kind kind;
+    const char *change, *precondition, *risk;
+    bool is_trial_value;
+};
+
 /* Adds a finding with the usual severity and lesson of its kind.  The caller writes `title` and
  * `consequence`.  The result stays valid until findings_rank. */
 struct review_finding *finding_add(struct review *review, enum finding_kind kind,
@@ -174,8 +183,12 @@ const struct fact *review_unknown(const struct review *review, const char *compo
 /* Returns the fact that the sources of this app were not found, or NULL. */
 const struct fact *review_unmatched(const struct review *review, const char *component);
 /* Adds a fix that is not recommended yet.  A finding has room for REVIEW_FIXES_MAX. */
-struct review_fix *finding_add_fix(struct review_finding *finding, const char *change,
-                                   const char *precondition, const char *risk);
+struct review_fix *finding_add_fix(struct review_finding *finding,
+                                   struct fix_description description);
+/* Adds the only fix of a finding that follows from the files alone. */
+struct review_fix *finding_recommend(struct review_finding *finding, enum fix_kind kind,
+                                     const char *change, const char *precondition,
+                                     const char *risk);
 /* Moves the drafts into the review's `findings`, the most useful first. */
 void findings_rank(struct review *review);
 
@@ -197,11 +210,6 @@ struct planner {
     const struct finding_origin *origin;
 };
 
-struct fix_description {
-    const char *change, *precondition, *risk;
-    bool is_trial_value;
-};
-
 /* Cites the fact, or else why it is unknown.  Returns whether there is either. */
 bool planner_cite(const struct planner *planner, uint32_t id, const char *key, const char *target);
 /* Cites a sentence that the review has written itself. `location` may be NULL. */
@@ -215,7 +223,7 @@ struct review_fix *fix_try_settings(const struct planner *planner,
                                     struct fix_description description, const char *settings);
 /* Returns the precondition and the risk of giving this component a volume. */
 struct fix_description volume_fix_description(const struct review *review, uint32_t id,
-                                              const char *change);
+                                              enum fix_kind fix, const char *change);
 /* Each adds a finding's facts, consequence and fixes. */
 void timeout_plan(const struct planner *planner);
 void loss_plan(const struct planner *planner);

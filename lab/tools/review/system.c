@@ -32,9 +32,7 @@ const struct fact *review_fact(const struct review *review, uint32_t id, const c
     return facts_find(&review->facts, review_name(review, id), key, target);
 }
 
-/* A Service only forwards requests, and the user regards a Deployment's additional pods as one
- * component, so neither is listed. */
-static bool is_hidden(const struct review *review, uint32_t id)
+bool review_is_hidden(const struct review *review, uint32_t id)
 {
     const struct fleet *fleet = fleet_containing(review->search->world, id);
     return review_fact(review, id, FACT_HIDDEN, NULL) ||
@@ -49,8 +47,9 @@ bool review_calls(const struct review *review, uint32_t caller, uint32_t target)
     for (uint32_t i = 0; i < dependencies.count; i++) {
         uint32_t dependency = dependencies.at[i].part;
         if (dependency == target ||
-            (component_at(world, dependency)->kind == KIND_BALANCER && !is_hidden(review, caller) &&
-             is_hidden(review, dependency) && review_calls(review, dependency, target)))
+            (component_at(world, dependency)->kind == KIND_BALANCER &&
+             !review_is_hidden(review, caller) && review_is_hidden(review, dependency) &&
+             review_calls(review, dependency, target)))
             return true;
     }
     return false;
@@ -164,8 +163,8 @@ static bool is_for_startup(const struct review *review, uint32_t caller, uint32_
         if (list_has(parameter_text(world, caller, SERVER_CACHE), name) ||
             list_has(parameter_text(world, caller, SERVER_SESSIONS), name))
             continue;
-        if (named_id == target ||
-            (named_id && is_hidden(review, named_id) && review_calls(review, named_id, target)))
+        if (named_id == target || (named_id && review_is_hidden(review, named_id) &&
+                                   review_calls(review, named_id, target)))
             return true;
     }
     return false;
@@ -174,7 +173,7 @@ static bool is_for_startup(const struct review *review, uint32_t caller, uint32_
 static void component_list(struct review *review, uint32_t id, bool *is_listed)
 {
     const struct world *world = review->search->world;
-    if (is_listed[id] || is_hidden(review, id))
+    if (is_listed[id] || review_is_hidden(review, id))
         return;
     is_listed[id] = true;
     struct review_component *component = &review->components[review->component_count++];
@@ -190,7 +189,7 @@ static void component_list(struct review *review, uint32_t id, bool *is_listed)
         !review_fact(review, id, FACT_EXTRA_INSTANCE, NULL))
         variables_add(&review->unmatched, component->name, "");
     for (uint32_t other = 0; (other = component_next_in(world, other, ROLE_SERVICE)) != 0;)
-        if (other != id && !is_hidden(review, other) && review_calls(review, id, other) &&
+        if (other != id && !review_is_hidden(review, other) && review_calls(review, id, other) &&
             !is_for_startup(review, id, other)) {
             variables_add(&component->calls, review_name(review, other), "");
             component_list(review, other, is_listed);

@@ -80,16 +80,36 @@ static bool fills_cache_in_view(const struct world *world, uint32_t caller)
            parameter_get(world, caller, SERVER_OPEN_IN_VIEW) != 0;
 }
 
-/* Tries a change in every server that calls the component. */
+/* Returns the next app after `id` that a fix has to change, or 0.  An app with a blocking read of
+ * its own is left alone, because a timeout that was chosen for another app would break it. */
+static uint32_t caller_next(const struct planner *planner, uint32_t id)
+{
+    const struct review *review = planner->review;
+    const uint32_t main_caller = planner->origin->trial->caller;
+    const char *address = backend_call_of(review, main_caller, planner->id).address;
+    const struct fact *main_read =
+        review_blocking_read(review, review_name(review, main_caller), address);
+    while ((id = component_next(planner->world, id, KIND_SERVER)) != 0) {
+        const struct fact *read = review_blocking_read(review, review_name(review, id), address);
+        if (review_fact(review, id, FACT_APP, NULL) && review_calls(review, id, planner->id) &&
+            (!read || facts_have_same_location(read, main_read)))
+            break;
+    }
+    return id;
+}
+
+/* Tries a change in every app that calls the component.  The outcome depends on all of them, so the
+ * precondition names them if there are several. */
 static void callers_try(const struct planner *planner, struct fix_description description,
                         struct caller_change change)
 {
     char commands[sizeof planner->finding->fixes->commands];
     struct text text = TEXT_CLEARED(commands);
-    for (uint32_t id = 0; (id = component_next(planner->world, id, KIND_SERVER)) != 0;) {
-        if (!review_fact(planner->review, id, FACT_APP, NULL) ||
-            !review_calls(planner->review, id, planner->id))
-            continue;
+    const struct review *review = planner->review;
+    char apps[REVIEW_TEXT_BYTES / 2], precondition[REVIEW_TEXT_BYTES];
+    struct text names = TEXT_CLEARED(apps);
+    unsigned app_count = 0;
+    for (uint32_t id = 0; (id = caller_next(planner, id)) != 0;) {
         const struct world *world = planner->world;
         const char *address = backend_call_of(planner->review, id, planner->id).address;
         const bool is_called = word_listed(address, parameter_text(world, id, SERVER_CALLS));
@@ -97,7 +117,9 @@ static void callers_try(const struct planner *planner, struct fix_description de
         /* A server that keeps only its sessions there has no call to make optional. */
         if (change.optional && !is_called && !is_cache)
             continue;
-        text_printf(&text, "set %s", review_name(planner->review, id));
+        if (!review_fact(review, id, FACT_EXTRA_INSTANCE, NULL) && !review_is_hidden(review, id))
+            text_printf(&names, "%s%s", app_count++ > 0 ? ", " : "", review_label_of(review, id));
+        text_printf(&text, "set %s", review_name(review, id));
         if (change.timeout_ns != 0)
             timeout_add(planner, id, change.timeout_ns, &text);
         if (change.optional && is_cache)
@@ -109,6 +131,13 @@ static void callers_try(const struct planner *planner, struct fix_description de
         if (change.settings)
             text_printf(&text, " %s", change.settings);
         text_add(&text, "\n");
+    }
+    if (app_count > 1) {
+        text_printf(
+            &TEXT(precondition),
+            TR("You change every caller: %s. %s", "호출하는 앱(%s)을 모두 바꿔야 합니다. %s"), apps,
+            description.precondition);
+        description.precondition = precondition;
     }
     fix_try(planner, description, commands);
 }
@@ -146,7 +175,7 @@ static void database_fixes_plan(const struct planner *planner, uint32_t caller,
     if (call->has_value && call->timeout_ns > TRIAL_TIMEOUT_MS * MS_NS)
         callers_try(planner,
                     (struct fix_description){
-                        change,
+                        FIX_POOL_TIMEOUT, change,
                         TR("Even at peak load, getting or opening a connection takes less time.",
                            "최대 부하에서도 커넥션을 얻거나 여는 시간이 이보다 짧아야 합니다."),
                         cost, call->unknown.basis == BASIS_UNKNOWN},
@@ -156,6 +185,7 @@ static void database_fixes_plan(const struct planner *planner, uint32_t caller,
     callers_try(
         planner,
         (struct fix_description){
+            FIX_QUERY_TIMEOUTS,
             TR("Set timeouts for connections and queries", "커넥션 획득과 쿼리에 타임아웃 설정"),
             TR("You have measured your slowest query and stay above it.",
                "가장 느린 쿼리를 측정해 그보다 길게 잡아야 합니다."),
@@ -179,16 +209,26 @@ static void timeout_fixes_plan(const struct planner *planner, uint32_t caller, c
     callers_try(planner, description, change);
     if (!is_cache && planner->origin->harm == HARM_LONG_WAIT)
         return;
-    const bool ends_view = is_cache && fills_cache_in_view(planner->world, caller);
+    bool ends_view = false;
+    for (uint32_t id = 0; is_cache && (id = caller_next(planner, id)) != 0;)
+        ends_view |= fills_cache_in_view(planner->world, id);
     text_printf(&TEXT(combined), TR("%s%s, and %s", "%s%s, 그리고 %s"), description.change,
                 ends_view ? ", spring.jpa.open-in-view: false" : "", addition);
-    text_printf(&TEXT(precondition), "%s%s%s", description.precondition,
-                is_cache ? TR(" The database can carry the load without the cache.",
-                              " DB가 캐시 없이도 부하를 감당해야 합니다.")
-                         : "",
-                ends_view ? TR(" No code loads lazily outside a transaction.",
-                               " 트랜잭션 밖에서 지연 로딩하는 코드가 없어야 합니다.")
-                          : "");
+    struct text needs = TEXT_CLEARED(precondition);
+    text_add(&needs, description.precondition);
+    if (is_cache)
+        text_add(&needs, TR(" The database can carry the load without the cache.",
+                            " DB가 캐시 없이도 부하를 감당해야 합니다."));
+    else
+        text_printf(
+            &needs,
+            TR(" The review cannot see a breaker, so you add set %s breaker=yes to outage.lab.",
+               " 검토는 서킷 브레이커를 읽지 못하므로 outage.lab에 set %s breaker=yes를 추가해야 "
+               "합니다."),
+            review_name(review, caller));
+    if (ends_view)
+        text_add(&needs, TR(" No code loads lazily outside a transaction.",
+                            " 트랜잭션 밖에서 지연 로딩하는 코드가 없어야 합니다."));
     text_printf(&TEXT(risk), "%s %s", description.risk,
                 is_cache ? TR("An ignored eviction leaves a stale entry until its TTL.",
                               "캐시 삭제 실패를 무시하면 TTL까지 오래된 값이 남습니다.")
@@ -199,7 +239,8 @@ static void timeout_fixes_plan(const struct planner *planner, uint32_t caller, c
     else
         change.settings = change.settings ? "retryAttempts=0 breaker=yes" : "breaker=yes";
     callers_try(planner,
-                (struct fix_description){combined, precondition, risk, description.is_trial_value},
+                (struct fix_description){is_cache ? FIX_CACHE_ERROR_HANDLER : FIX_CIRCUIT_BREAKER,
+                                         combined, precondition, risk, description.is_trial_value},
                 change);
 }
 
@@ -221,7 +262,7 @@ static void http_fixes_plan(const struct planner *planner, uint32_t caller,
     timeout_fixes_plan(
         planner, caller, call->address,
         (struct fix_description){
-            change,
+            FIX_HTTP_TIMEOUT, change,
             TR("You measure every call that it applies to, and stay above the slowest normal "
                "response.",
                "이 값이 적용되는 모든 호출을 측정해 가장 느린 정상 응답보다 길게 잡아야 합니다."),
@@ -244,6 +285,7 @@ static void failover_fix_plan(const struct planner *planner, const struct fact *
     bool is_cluster = key->number != 0;
     char combined[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES];
     text_printf(&TEXT(combined), TR("%s, and %s", "%s, 그리고 %s"), description.change, key->text);
+    description.kind = is_cluster ? FIX_CLUSTER_REFRESH : FIX_SENTINEL_READ_FROM;
     description.change = combined;
     change.settings = is_cluster ? "cluster.refresh.period=5s" : "lettuce.read-from=upstream";
     if (!is_cluster) {
@@ -262,6 +304,7 @@ static void blocking_read_fix_plan(const struct planner *planner)
     struct review *review = planner->review;
     callers_try(planner,
                 (struct fix_description){
+                    FIX_SEPARATE_FACTORY,
                     TR("Give the blocking read a separate connection factory, and shorten only the "
                        "other factory's timeout",
                        "블로킹 읽기에 별도의 커넥션 팩토리를 쓰고 나머지 팩토리의 타임아웃만 단축"),
@@ -300,7 +343,7 @@ static void redis_fixes_plan(const struct planner *planner, uint32_t caller,
         text_printf(&text, "%s: %" PRIu64 "%s", key->text, timeout_ms, key->number ? "" : "ms");
     text_add(&text, has_retries ? ", Redisson retryAttempts: 0" : "");
     const struct fix_description description = {
-        timeout,
+        FIX_REDIS_TIMEOUT, timeout,
         blocking ? TR("The timeout stays above every blocking read.",
                       "타임아웃이 모든 블로킹 읽기보다 길어야 합니다.")
         : review_fact(review, caller, FACT_SPRING, NULL)

@@ -153,8 +153,9 @@ static void http_plan(struct review *review, const struct fact *call)
     if (call->number & IN_TRANSACTION_UNSAFE)
         text_add(&consequence,
                  TR(" A rollback does not undo the call.", " 롤백해도 호출은 취소되지 않습니다."));
-    struct review_fix *fix = finding_add_fix(
-        finding, TR("Move the call out of the transaction", "호출을 트랜잭션 밖으로 이동"),
+    struct review_fix *fix = finding_recommend(
+        finding, FIX_CALL_OUTSIDE_TRANSACTION,
+        TR("Move the call out of the transaction", "호출을 트랜잭션 밖으로 이동"),
         !is_background
             ? TR("No caller has a transaction open. With JPA, the call precedes the first query or "
                  "spring.jpa.open-in-view is false.",
@@ -171,7 +172,6 @@ static void http_plan(struct review *review, const struct fact *call)
                  "호출 중에는 락이 유지되지 않고 한쪽만 실패할 수 있으므로 상태를 기록하고 "
                  "보정해야 "
                  "합니다."));
-    fix->is_recommended = true;
     if (is_background) { /* A job has few threads, so it is unlikely to fill the pool. */
         finding->severity = SEVERITY_MEDIUM;
         return;
@@ -205,15 +205,14 @@ static void send_plan(struct review *review, const struct fact *call)
                 "전송은 커밋을 기다리지 않습니다. 이후 단계나 커밋이 실패해 트랜잭션이 롤백되어도 "
                 "컨슈머는 메시지를 받습니다."));
     calls_cite(review, finding, call);
-    struct review_fix *fix = finding_add_fix(
-        finding,
+    struct review_fix *fix = finding_recommend(
+        finding, FIX_SEND_AFTER_COMMIT,
         TR("Use a transactional outbox, or send from an after-commit listener",
            "트랜잭셔널 아웃박스를 사용하거나 커밋 후 리스너에서 전송"),
         TR("The message should exist only if the transaction commits.",
            "트랜잭션이 커밋될 때만 필요한 메시지여야 합니다."),
         TR("An outbox can send duplicates, and a listener loses the message if the app crashes.",
            "아웃박스는 중복 전송할 수 있고, 리스너는 앱이 죽으면 메시지를 유실합니다."));
-    fix->is_recommended = true;
     text_add(&TEXT(fix->commands), "edit with-send move publish after commit\n");
     /* The traffic ends early, because the metric includes requests that are still running. */
     text_printf(&TEXT_CLEARED(script),
