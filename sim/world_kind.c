@@ -1,6 +1,7 @@
 /* The kind `world`: the world as a component, with its totals over all clients. */
 #include "sim/saturation.h"
 #include "sim/fault/fault.h"
+#include "sim/impact_figures.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
@@ -101,6 +102,36 @@ static bool read_unserved(struct world *world, uint32_t id, struct value *value)
     const struct request_facts facts = request_facts_compute(world);
     (void)id;
     return metric_result(value, (uint64_t)(facts.failed + facts.overdue));
+}
+
+static bool read_total_lost(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, impact_figure_read(world, IMPACT_LOST));
+}
+
+static bool read_total_failed(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, impact_figure_read(world, IMPACT_FAILED));
+}
+
+static bool read_total_logged_out(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, impact_figure_read(world, IMPACT_LOGGED_OUT));
+}
+
+static bool read_slow(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, impact_figure_read(world, IMPACT_SLOW));
+}
+
+static bool read_wrong(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, impact_figure_read(world, IMPACT_WRONG));
 }
 
 static pricing_function *pricing;
@@ -204,6 +235,26 @@ static const struct metric metrics[] = {
     {"total_cost", UNIT_DOLLARS, METRIC_GAUGE, 0, read_total_cost,
      "The sum of cost and traffic_cost", "cost와 traffic_cost의 합", .sense = SENSE_NEUTRAL,
      .flags = METRIC_UNSCRAPED | METRIC_SINCE_MARK},
+    {"total_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_total_lost,
+     "The summary's Lost: `lost`, plus the deliveries that are missed or overdue",
+     "요약의 유실. `lost`에 누락됐거나 기한을 넘긴 메시지 전달을 더한 수", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED},
+    {"total_failed", UNIT_COUNT, METRIC_COUNTER, 0, read_total_failed,
+     "The summary's Failed: `failed`, plus what stopped clients and offline chat users could not "
+     "send",
+     "요약의 실패. `failed`에 멈춘 클라이언트와 접속하지 못한 채팅 사용자가 보내지 못한 양을 더한 "
+     "수",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED | METRIC_OUTAGE},
+    {"logged_out", UNIT_COUNT, METRIC_COUNTER, 0, read_total_logged_out,
+     "Sessions that users lost before they had expired", "만료되기 전에 사용자가 잃은 세션 수",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED},
+    {"slow", UNIT_COUNT, METRIC_GAUGE, 0, read_slow,
+     "Successes that took over 1 s, and queued messages that waited or still wait for over 10 s",
+     "1초 넘게 걸려 성공한 요청과 전달, 큐에서 10초 넘게 기다렸거나 기다리는 메시지 수",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED},
+    {"wrong", UNIT_COUNT, METRIC_GAUGE, 0, read_wrong,
+     "Anomalies, duplicates, and rows without their event",
+     "이상 현상, 중복, 이벤트가 없는 행의 수", .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED},
 };
 
 static void world_event(struct world *world, uint32_t id, const struct event *event)

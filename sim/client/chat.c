@@ -7,6 +7,7 @@
 #include "sim/client/crowd.h"
 #include "sim/client/deadlines.h"
 #include "sim/client/heartbeat.h"
+#include "sim/client/unsent_deliveries.h"
 #include "sim/client/user_view.h"
 #include "sim/sql/history.h"
 
@@ -89,8 +90,11 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     struct member *m = member_at(world, c, number);
     if (world->history != 0 && recovery_holds_back(world, id, number)) {
         m->left = 0; /* The message stays due if the rate changes. */
+        unsent_deliveries_set_absent(world, id, number, offline_is_stranded(world, id, number));
         return;
     }
+    if (m->is_absent)
+        unsent_deliveries_set_absent(world, id, number, false);
     tcp_ask_socket(world, m->socket);
     uint32_t host = seat_host(world, id), seat = seat_number(world, id, number);
     struct ws_room room = deliveries_trim_room(world, host, seat_room(world, host, seat));

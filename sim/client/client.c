@@ -17,6 +17,7 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/client_check.h"
 #include "sim/client/crowd.h"
+#include "sim/client/client_impact.h"
 #include "sim/client/deadlines.h"
 #include "sim/client/heartbeat.h"
 #include "sim/client/users.h"
@@ -401,6 +402,7 @@ static void client_removed(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     client_gone(world, id);
+    client_impact_retain(world, id);
     parameter_put(world, id, CLIENT_OP,
                   CLIENT_SET); /* no WebSocket client any more: seats_anew must not count it */
     seats_anew(world, 0);

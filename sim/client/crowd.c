@@ -9,7 +9,9 @@
 #include "sim/client/failures.h"
 #include "sim/net/address.h"
 #include "sim/client/crowd.h"
+#include "sim/client/downtime.h"
 #include "sim/client/heartbeat.h"
+#include "sim/client/unsent_deliveries.h"
 #include "sim/client/users.h"
 
 #define MEMBERS_FIRST 16u
@@ -186,6 +188,10 @@ void member_lost(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
     const struct member *m = member_at(world, c, number);
+    if (c->crowd.is_location && (m->state == MEMBER_CONNECTING || m->asked))
+        downtime_state(world)->impact.failed++;
+    if (m->state != MEMBER_LEAVING)
+        unsent_deliveries_set_absent(world, id, number, true);
     if (m->state == MEMBER_CONNECTING) {
         member_record_arrival(world, id, number);
         c->connect_failures++;
@@ -223,6 +229,7 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     struct member *m = member_at(world, c, number);
     connecting_remove(world, c, number);
     member_set_state(&c->crowd, m, MEMBER_OPEN);
+    unsent_deliveries_set_absent(world, id, number, false);
     member_record_arrival(world, id, number);
     m->tries = 0;
     c->connected++;
@@ -253,6 +260,7 @@ static void crowd_open_next(struct world *world, uint32_t id)
     if (!members_reach(world, id, crowd->begun + 1))
         return;
     crowd->begun++;
+    unsent_deliveries_add_arrival(world, id);
     outage_seconds_sync_client(world, id);
     if (member_at(world, client_of(world, id), crowd->begun)->state == MEMBER_NEW)
         member_connect(world, id, crowd->begun);
@@ -334,6 +342,7 @@ void member_abandon(struct world *world, uint32_t id, uint32_t number)
     chat_leave(world, id, number);
     member_go_offline(world, id, number);
     member_set_state(&c->crowd, m, MEMBER_CLOSING);
+    unsent_deliveries_set_absent(world, id, number, true);
     outage_seconds_sync_client(world, id);
     member_wait(world, id, number, parameter_get(world, id, CLIENT_CLOSE_WAIT));
 }
@@ -418,6 +427,7 @@ void crowd_changed(struct world *world, uint32_t id, unsigned parameter)
     } else if (parameter == CLIENT_SEND && c->crowd.is_location == 0) {
         chat_rate_changed(world, id);
     }
+    unsent_deliveries_recount(world, id);
     if (parameter == CLIENT_CONNECT_RATE && c->arrival != 0) {
         world_cancel_timer(world, &c->arrival);
         c->ahead_ns = 0;
@@ -468,11 +478,13 @@ void crowd_end(struct world *world, uint32_t id)
     location_end(world, id);
     client_heartbeat_clear(world, id);
     offline_clear(world, id);
+    c->crowd.begun = 0;
+    unsent_deliveries_recount(world, id);
     if (c->crowd.members != 0)
         arena_give(&world->region, c->crowd.members,
                    (uint64_t)c->crowd.limit * sizeof(struct member));
     c->crowd.members = 0;
-    c->crowd.limit = c->crowd.begun = c->crowd.trying = c->crowd.gave_up = 0;
+    c->crowd.limit = c->crowd.trying = c->crowd.gave_up = 0;
     c->crowd.connecting = (struct row_list){0, 0};
 }
 

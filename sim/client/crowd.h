@@ -31,7 +31,8 @@ struct member {
     uint32_t left;          /* of its interval until the next message, in 2^-32, while none waits */
     uint32_t tries;         /* attempts since it was open last */
     uint32_t state;         /* enum member_state */
-    uint16_t frozen;        /* 1: it has no event because the process is paused */
+    bool is_absent;         /* See unsent_deliveries.h. */
+    uint8_t frozen;         /* 1: it has no event because the process is paused */
     uint16_t asked;         /* 1: an answer has to come; it stands among the connecting */
 };
 

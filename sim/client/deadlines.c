@@ -143,6 +143,8 @@ void deadlines_record_misses(struct world *world, uint32_t id, unsigned cause, i
 
 void deadlines_record_display(struct world *world, uint32_t id, uint64_t sent_ns)
 {
+    if (world->now_ns - sent_ns > SLOW_RESPONSE_NS)
+        downtime_state(world)->impact.slow++;
     if (world->now_ns - sent_ns > parameter_get(world, id, CLIENT_TIMEOUT)) {
         client_of(world, id)->crowd.late++;
         downtime_record_failed_deliveries(world, 1, sent_ns);

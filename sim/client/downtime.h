@@ -13,6 +13,7 @@
 #ifndef SIM_CLIENT_DOWNTIME_H
 #define SIM_CLIENT_DOWNTIME_H
 
+#include "sim/client/client_impact.h"
 #include "sim/client/failures.h"
 #include "sim/client/outage_seconds.h"
 
@@ -49,6 +50,8 @@ struct world_outages {
     struct connection_gaps connections;
     struct delivery_gap deliveries;
     struct recent_failures failures;
+    /* It holds what no client counts itself, and the figures of removed clients. */
+    struct client_impact impact;
     /* These let a healthy chat skip the work of offline.h. */
     uint64_t half_open_users;
     bool may_strand;
@@ -90,6 +93,8 @@ static inline void downtime_record_success(struct world *world, uint64_t due_ns)
 {
     struct request_gaps *gaps = &downtime_state(world)->requests;
     uint64_t latency_ns = world->now_ns - due_ns;
+    if (latency_ns > SLOW_RESPONSE_NS)
+        downtime_state(world)->impact.slow++;
     if (world->now_ns - gaps->start_ns >= DOWNTIME_MIN_FAILING_NS)
         downtime_close_gap(world);
     gaps->sent = gaps->failed = 0;

@@ -1,4 +1,5 @@
 /* Relays the connections of a real app into the simulation. See external_app.h. */
+#include "sim/client/downtime.h"
 #include "sim/client/external_app_state.h"
 
 #include "sim/ledger/ledger.h"
@@ -42,12 +43,14 @@ static void handle_app_reply(struct world *world, uint32_t id, uint32_t number,
     bool expected_error = bytes != NULL && external_app_track_reply(guest, conn, payload_text);
     record_acknowledged_writes(world, id, conn->to, reply);
     if (is_response) { /* Otherwise it is a pub/sub message. */
-        external_app_log_reply(world, id, number, payload_text);
+        const uint64_t sent_ns = external_app_log_reply(world, id, number, payload_text);
         conn->replies_received++;
         guest->in_flight--;
         if (conn->blocked_requests > conn->requests_sent - conn->replies_received) {
             conn->blocked_requests--;
             guest->blocked_requests--;
+        } else if (world->now_ns - sent_ns > SLOW_RESPONSE_NS && bytes != NULL && bytes[0] != '-') {
+            downtime_state(world)->impact.slow++;
         }
         guest->acked += bytes != NULL && bytes[0] != '-';
         guest->refused += bytes == NULL || (bytes[0] == '-' && !expected_error);
@@ -253,6 +256,7 @@ static bool send_app_request(struct world *world, uint32_t id,
     if (request_expects_reply(conn, &request)) {
         conn->requests_sent++;
         guest->in_flight++;
+        conn->last_sent_ns = world->now_ns;
         if (conn->blocked_requests > 0 || request.verb == VERB_BLOCKING) {
             conn->blocked_requests++;
             guest->blocked_requests++;
@@ -382,6 +386,7 @@ static void external_app_removed(struct world *world, uint32_t id)
     struct external_app *guest = external_app_of(world, id);
     external_app_on_exit(world, id);
     vector_clear(&world->region, &guest->connection_states);
+    client_impact_retain(world, id);
     vector_clear(&world->region, &guest->writes);
     if (world->guest == id)
         world->guest = component_next(world, id, KIND_GUEST);

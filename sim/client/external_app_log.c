@@ -147,15 +147,17 @@ static void append_reply_summary(struct text *text, const char *at, uint32_t byt
     }
 }
 
-void external_app_log_reply(struct world *world, uint32_t id, uint32_t number, struct string reply)
+uint64_t external_app_log_reply(struct world *world, uint32_t id, uint32_t number,
+                                struct string reply)
 {
     struct external_app *guest = external_app_of(world, id);
     struct external_app_log_entry *entry = find_oldest_unanswered_entry(
         guest, external_app_connection_state(world, id, number), number);
     if (entry == NULL || reply.at == NULL)
-        return;
+        return external_app_connection_state(world, id, number)->last_sent_ns;
     entry->replied_ns = world->now_ns;
     append_reply_summary(&TEXT(entry->reply), reply.at, reply.bytes);
+    return entry->sent_ns;
 }
 
 void external_app_log_renumber(struct world *world, uint32_t id, uint32_t from, uint32_t to)

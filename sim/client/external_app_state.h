@@ -18,7 +18,8 @@ struct external_app_connection_state {
     uint32_t connection; /* 0 if closed */
     uint32_t to;
     uint64_t requests_sent,
-        replies_received; /* requests that expect a reply, and replies received */
+        replies_received;  /* requests that expect a reply, and replies received */
+    uint64_t last_sent_ns; /* When the newest of those requests was sent. */
     /* struct message, waiting for socket space or for the rest of a pipeline */
     struct vector unsent;
     /* EXTERNAL_APP_PIPELINE or EXTERNAL_APP_LEGACY_PIPELINE while a write() is incomplete */
@@ -123,8 +124,10 @@ void external_app_record_write(struct world *world, struct external_app *guest, 
 /* --- external_app_log.c ----------------------------------------------------------------------- */
 void external_app_log_request(struct world *world, uint32_t id, uint32_t number,
                               const struct external_app_request *request);
-/* reply.at is NULL if the message carried no RESP bytes. */
-void external_app_log_reply(struct world *world, uint32_t id, uint32_t number, struct string reply);
+/* reply.at is NULL if the message carried no RESP bytes. Returns when its request was sent or, if
+ * the log has dropped that request, when the connection's newest one was. */
+uint64_t external_app_log_reply(struct world *world, uint32_t id, uint32_t number,
+                                struct string reply);
 /* Marks the last request as one that gets no reply. */
 void external_app_log_no_reply(struct world *world, uint32_t id);
 /* Updates the log after a connection has been renumbered. */

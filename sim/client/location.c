@@ -187,16 +187,16 @@ static void answered(struct world *world, uint32_t id, uint32_t number,
     bool closes =
         (message->flags & HTTP_FLAG_CLOSE) != 0 || parameter_get(world, id, CLIENT_KEEPALIVE) == 0;
     bool polls = mode_of(world, id) == CLIENT_POLLS;
-    member_answered(world, id, number);
-    if (message->type == POSITION)
-        seen(world, id, number, message);
-    if (polls && message->type == POSITION)
-        outage_seconds_ended(world, id, member_at(world, client_of(world, id), number)->since_ns,
-                             true);
     if (message->type != POSITION) {
         member_lost(world, id, number);
         return;
     }
+
+    member_answered(world, id, number);
+    seen(world, id, number, message);
+    if (polls)
+        outage_seconds_ended(world, id, member_at(world, client_of(world, id), number)->since_ns,
+                             true);
     if (closes) {
         member_close(world, id, number);
         if (!location_rests(world, id, number))

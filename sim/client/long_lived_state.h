@@ -15,6 +15,14 @@ struct followed {
     uint64_t shown, late_ns;
 };
 
+/* The state of unsent_deliveries.h. */
+struct unsent_deliveries {
+    uint64_t total, remainder, counted_ns; /* `remainder` is in units of 1 / RATE_PERIOD. */
+    uint64_t send_rate, recipients;        /* They have applied since `counted_ns`. */
+    uint64_t room_seats;                   /* The sum of the absent users' room sizes. */
+    uint64_t absent_in_newest_room;
+};
+
 /* The long-lived connections of a client with op=ws or op=location. */
 struct crowd {
     ref members; /* struct member[limit] */
@@ -31,6 +39,7 @@ struct crowd {
     struct rate_window opened, expected;
     struct followed followed;
     struct offline_users offline;
+    struct unsent_deliveries unsent;
     struct vector heartbeats; /* heartbeat.c indexes this by member. */
 
     /* deadlines.c */

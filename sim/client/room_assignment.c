@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#include "sim/client/unsent_deliveries.h"
+
 static bool is_host(const struct world *world, uint32_t id, uint32_t guest)
 {
     return id != 0 && id != guest && component_at(world, id)->kind == KIND_CLIENT &&
@@ -132,6 +134,7 @@ void seats_anew(struct world *world, uint32_t changed)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         struct client *c = client_of(world, id);
+        unsent_deliveries_recount(world, id);
         bool is_affected = parameter_text(world, id, CLIENT_JOIN)[0] != 0 || id == changed;
         if (!is_affected || c->state != CLIENT_RUNNING || !c->is_crowd || c->crowd.is_location)
             continue;

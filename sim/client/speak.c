@@ -2,6 +2,8 @@
  * What a client says on its connections, and what it hears: RESP, or HTTP with TLS below it.
  */
 #include "sim/client/client.h"
+#include "sim/client/downtime.h"
+#include "sim/ledger/session_expiry.h"
 
 #include "sim/net/address.h"
 #include "sim/net/connector.h"
@@ -289,6 +291,13 @@ enum heard speak_hear(struct world *world, uint32_t id, struct place *place,
 
 /* --- answers -------------------------------------------------------------------------------- */
 
+COLD static void speak_count_logout(struct world *world, uint32_t id, const struct place *place)
+{
+    client_of(world, id)->logged_out++;
+    if (!session_expiry_has_passed(world, id, visitor_of(world, id, place).number))
+        downtime_state(world)->impact.logged_out++;
+}
+
 /* RESP and HTTP/1.x answer in the order of asking; a stream says which it is. */
 uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
                         const struct message *answer)
@@ -299,7 +308,8 @@ uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
     if (answer->type == HTTP_RESPONSE && http_cookie(answer) != 0)
         browser->cookie = http_cookie(answer);
     if (answer->type == HTTP_RESPONSE && answer->http.status == 401) {
-        client_of(world, id)->logged_out += browser->login != 0;
+        if (browser->login != 0)
+            speak_count_logout(world, id, place);
         browser->login = 0;
     }
     if (answer->type == HTTP_RESPONSE && (answer->flags & HTTP_FLAG_SESSION) != 0)

@@ -117,8 +117,10 @@ void events_expect(struct world *world, struct event_table *events, int64_t key,
                    bool unconfirmed)
 {
     struct events *root = root_of(world);
-    if (events_find_or_add_key(world, events, key) == NULL)
+    struct event_key *declared = events_find_or_add_key(world, events, key);
+    if (declared == NULL)
         return;
+    declared->last_write = write;
     const uint32_t *slot = slot_of(world, events, key);
     events->has_messages = 1;
     root->first_write = root->writes.count == 0 ? write : root->first_write;

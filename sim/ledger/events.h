@@ -12,6 +12,7 @@ struct event_key {
     uint32_t message_count; /* Messages that a broker has, or that a worker has processed. */
     uint32_t write;         /* The first of these messages, and when it was accepted. */
     uint64_t time_ns;
+    uint64_t last_write;       /* The newest message that was declared, even if it never arrived. */
     uint32_t inserts, has_row; /* What the table had at its last count (events_set_rows). */
 };
 

@@ -7,19 +7,9 @@
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 #include "sim/ledger/events.h"
+#include "sim/rabbitmq/message_tracking_state.h"
 
 #define ORDERS_INITIAL_SLOTS 64u
-
-struct tracked_message {
-    /* When the message was accepted or, if it has no copies, when the last one disappeared. */
-    uint64_t since_ns;
-    uint16_t copies;
-    /* The ledger member that accepted it first, or 0 if the write is not an accepted message. */
-    uint16_t member;
-    uint8_t processed_count;
-    uint8_t cause;        /* Why the last copy disappeared. */
-    uint16_t unavailable; /* The number of unavailable copies. */
-};
 
 /* The latest write of a key that a group has processed. */
 struct order {
@@ -38,43 +28,15 @@ struct transit_entry {
     uint32_t write;
 };
 
-struct message_tracking_root {
-    uint64_t first_write; /* The write number of the first element of `messages`. */
-    struct vector messages;
-    struct vector socket_queues; /* Indexed by socket, with one entry per direction. */
-    struct vector transits;
-    uint32_t free_transits; /* The list of unused transits. */
-    uint32_t order_count, order_limit;
-    ref orders; /* struct order[order_limit] */
-    uint32_t unused;
-    struct vector commands;
-    /* For each group, a vector of uint64_t with one bit per processed write. */
-    struct vector groups;
-};
-
-static struct message_tracking_root *root_of(const struct world *world)
-{
-    return world->messages.count == 0 ? NULL : arena_at(&world->region, world->messages.at);
-}
-
-static struct tracked_message *find_tracked_message(const struct world *world, uint64_t write)
-{
-    const struct message_tracking_root *root = root_of(world);
-    if (root == NULL || write - root->first_write >= root->messages.count)
-        return NULL;
-    return (struct tracked_message *)arena_at(&world->region, root->messages.at) +
-           (write - root->first_write);
-}
-
 static struct message_tracking_root *ensure_tracking_root(struct world *world)
 {
-    struct message_tracking_root *root = root_of(world);
+    struct message_tracking_root *root = message_tracking_root(world);
     return root != NULL ? root : vector_push(&world->region, &world->messages, sizeof *root);
 }
 
 struct vector *message_tracking_commands(const struct world *world)
 {
-    return &root_of(world)->commands;
+    return &message_tracking_root(world)->commands;
 }
 
 struct vector *message_tracking_ensure_commands(struct world *world)
@@ -132,10 +94,12 @@ static struct ledger_fate message_status(const struct tracked_message *message)
 }
 
 static inline void report_message_state_change(struct world *world, uint64_t write,
-                                               const struct tracked_message *message,
+                                               struct tracked_message *message,
                                                struct ledger_fate old_status)
 {
     const struct ledger_fate new_status = message_status(message);
+    if (new_status.state == WRITE_GONE)
+        message_waits_cancel(world, message);
     if (old_status.state != new_status.state || old_status.cause != new_status.cause)
         ledger_changed(world, message->member, write, old_status, new_status);
     if (world->table_events != 0)
@@ -156,6 +120,8 @@ void message_tracking_publish(struct world *world, uint32_t broker, uint64_t wri
         message->since_ns = world->now_ns;
     }
     message->copies++;
+    if (!is_duplicate)
+        message_waits_begin(world, write);
     ledger_taken(world, message->member, write, (uint32_t)write);
     if (is_duplicate)
         ledger_twice(world, message->member, write);
@@ -279,7 +245,7 @@ COLD static bool orders_grow(struct world *world, struct message_tracking_root *
 static bool record_and_check_out_of_order(struct world *world, uint64_t write, uint64_t key,
                                           uint32_t group)
 {
-    struct message_tracking_root *root = root_of(world);
+    struct message_tracking_root *root = message_tracking_root(world);
     if (2 * root->order_count >= root->order_limit && !orders_grow(world, root))
         return false;
     uint64_t id = (uint64_t)ledger_writer(world, write) << 40 | key;
@@ -296,7 +262,7 @@ static bool record_and_check_out_of_order(struct world *world, uint64_t write, u
 /* Marks the write as processed by the group. Returns false if it already was. */
 static bool mark_done_in_group(struct world *world, uint32_t group, uint64_t write)
 {
-    struct message_tracking_root *root = root_of(world);
+    struct message_tracking_root *root = message_tracking_root(world);
     while (root->groups.count < group)
         if (vector_push(&world->region, &root->groups, sizeof(struct vector)) == NULL)
             return true;
@@ -313,7 +279,7 @@ static bool mark_done_in_group(struct world *world, uint32_t group, uint64_t wri
 
 bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint64_t write)
 {
-    const struct message_tracking_root *root = root_of(world);
+    const struct message_tracking_root *root = message_tracking_root(world);
     if (root == NULL || group - 1 >= root->groups.count)
         return false;
     const struct vector *bits = vector_at(&world->region, &root->groups, group - 1);
@@ -356,8 +322,8 @@ bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bo
     uint8_t processed_count = message->processed_count;
     bool out_of_order =
         processed_count == 0 && keyed && record_and_check_out_of_order(world, write, key, 0);
-    message->processed_count =
-        (uint8_t)(processed_count < 2 ? processed_count + 1 : processed_count);
+    if (processed_count < 2)
+        message->processed_count++;
     report_message_state_change(world, write, message, old_status);
     if (processed_count < 2)
         ledger_done(world, write, processed_count == 1, out_of_order);
@@ -369,7 +335,7 @@ bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bo
 static struct socket_queue *socket_queue_of(const struct world *world, uint32_t socket,
                                             enum message_tracking_direction direction)
 {
-    const struct message_tracking_root *root = root_of(world);
+    const struct message_tracking_root *root = message_tracking_root(world);
     uint32_t i = socket * MESSAGE_TRACKING_DIRECTIONS + (uint32_t)direction;
     return root == NULL || i >= root->socket_queues.count
                ? NULL
@@ -380,12 +346,13 @@ static struct socket_queue *socket_queue_of(const struct world *world, uint32_t 
 static struct row_links transit_links(const struct world *world)
 {
     return ROW_LINKS(struct transit_entry, next,
-                     arena_at(&world->region, root_of(world)->transits.at));
+                     arena_at(&world->region, message_tracking_root(world)->transits.at));
 }
 
 static struct transit_entry *transit_at(const struct world *world, uint32_t index)
 {
-    return (struct transit_entry *)arena_at(&world->region, root_of(world)->transits.at) +
+    return (struct transit_entry *)arena_at(&world->region,
+                                            message_tracking_root(world)->transits.at) +
            (index - 1);
 }
 
@@ -415,7 +382,7 @@ void message_tracking_sent(struct world *world, uint32_t socket,
                            enum message_tracking_direction direction, uint64_t write)
 {
     struct socket_queue *socket_queue = socket_queue_of(world, socket, direction);
-    struct message_tracking_root *root = root_of(world);
+    struct message_tracking_root *root = message_tracking_root(world);
     if (socket_queue == NULL || socket_queue->reader_closed != 0) {
         message_tracking_drop(world, write,
                               socket_queue == NULL ? LOST_SOCKET
@@ -435,7 +402,7 @@ void message_tracking_sent(struct world *world, uint32_t socket,
 
 static uint32_t socket_queue_pop(struct world *world, struct socket_queue *socket_queue)
 {
-    struct message_tracking_root *root = root_of(world);
+    struct message_tracking_root *root = message_tracking_root(world);
     uint32_t index = row_queue_pop(transit_links(world), &socket_queue->queue);
     struct transit_entry *transit_entry = transit_at(world, index);
     uint32_t write = transit_entry->write;
@@ -512,7 +479,7 @@ static bool tracking_accepts_writes(const struct world *world, uint32_t id)
  * tracked messages. */
 static bool tracking_check_counts(const struct world *world, uint32_t member, struct text *mismatch)
 {
-    const struct message_tracking_root *root = root_of(world);
+    const struct message_tracking_root *root = message_tracking_root(world);
     struct ledger_work actual = {0};
     for (uint32_t i = 0; root != NULL && i < root->messages.count; i++) {
         const struct tracked_message *message = vector_at(&world->region, &root->messages, i);

@@ -6,6 +6,7 @@
 #include "sim/sql/table_events.h"
 
 #include "sim/ledger/events.h"
+#include "sim/ledger/ledger.h"
 #include "sim/sql/query.h"
 #include "sim/sql/table.h"
 
@@ -205,6 +206,36 @@ bool table_duplicate_events(struct world *world, uint32_t table, struct value *v
 {
     value->number = (int64_t)anomaly_count(world, table, ANOMALY_DUPLICATE_EVENT);
     return observed_events(world, table) != NULL;
+}
+
+static uint64_t count_old_cases(const struct world *world, const struct event_table *events,
+                                enum anomaly_kind kind, uint64_t min_age_ns)
+{
+    const bool for_rows = kind == ANOMALY_ROW_WITHOUT_EVENT;
+    uint64_t count = 0;
+    for (struct scan scan = scan_begin(world, events, for_rows); next_unmatched(&scan, kind);) {
+        const struct event_key *key = events_find(world, events, scan.found.key);
+        const bool is_lost = for_rows && key != NULL && ledger_is_acked(world, key->last_write);
+        count += !is_lost && scan.found.time_ns + min_age_ns <= world->now_ns;
+    }
+    return count;
+}
+
+uint64_t table_events_count_unmatched(const struct world *world, uint64_t min_age_ns)
+{
+    uint64_t count = 0;
+    for (uint32_t table = 0; (table = component_next(world, table, KIND_TABLE)) != 0;) {
+        const struct event_table *events = observed_events(world, table);
+        if (events == NULL || table_database(world, table) == 0)
+            continue;
+
+        const bool is_current = counts_are_current(world, events);
+        if (!is_current || events->rows_without_event != 0)
+            count += count_old_cases(world, events, ANOMALY_ROW_WITHOUT_EVENT, min_age_ns);
+        if (!is_current || events->events_without_row != 0)
+            count += count_old_cases(world, events, ANOMALY_EVENT_WITHOUT_ROW, min_age_ns);
+    }
+    return count;
 }
 
 uint32_t table_event_anomalies(const struct world *world, enum anomaly_kind kind, uint32_t route,

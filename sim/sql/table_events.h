@@ -15,6 +15,11 @@ bool table_rows_without_event(struct world *world, uint32_t table, struct value 
 bool table_events_without_row(struct world *world, uint32_t table, struct value *value);
 bool table_duplicate_events(struct world *world, uint32_t table, struct value *value);
 
+/* Counts the rows without an event and the events without a row, in all tables, that are at least
+ * `min_age_ns` old.  It skips a row whose event was acknowledged, because the ledger counts that
+ * message as lost. */
+uint64_t table_events_count_unmatched(const struct world *world, uint64_t min_age_ns);
+
 /* Lists up to `max` current cases of ANOMALY_ROW_WITHOUT_EVENT or ANOMALY_EVENT_WITHOUT_ROW in all
  * tables, and returns their number.  It skips younger cases and, unless `route` is 0, other routes.
  */

@@ -3,6 +3,7 @@
 
 #include "sim/kafka/shared.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/rabbitmq/message_waits.h"
 #include "sim/worker/worker.h"
 
 /* The minimum delay before a retry, because a call that is refused immediately takes no time. */
@@ -123,6 +124,7 @@ void tasks_start(struct world *world, uint32_t id, uint32_t task)
     worker->waiting_count--;
     worker->busy++;
     t->state = TASK_RUNNING;
+    message_waits_record_start(world, worker->is_kafka != 0 ? worker->reader.group : 0, t->write);
     trace(world, id, TRACE_WORK_BEGAN, t->write, 0);
     if (parameter_get(world, id, WORKER_ACK) == ACK_BEFORE && t->acked == 0)
         task_send_ack_or_reject(world, id, t, OUTCOME_ACKED);
@@ -159,6 +161,8 @@ void tasks_remove(struct world *world, uint32_t id, uint32_t task)
     struct worker *worker = worker_of(world, id);
     const struct task *t = task_at(world, worker, task);
     bool is_running = t->state == TASK_RUNNING;
+    if (is_running)
+        message_waits_record_stop(world, t->write);
     if (is_running && worker->reader.listeners.count != 0)
         listener_of(world, &worker->reader, t->connection)->busy = 0;
     else if (is_running && worker->consumers.count != 0)
@@ -244,6 +248,8 @@ void tasks_discard(struct world *world, uint32_t id)
         lost += t->acked;
         message_tracking_drop(world, t->write, LOST_WORKER);
     }
+    for (uint32_t i = worker->running.first; i != 0; i = task_at(world, worker, i)->next)
+        message_waits_record_stop(world, task_at(world, worker, i)->write);
     worker->in_progress_at_exit = worker->busy;
     worker->lost_at_exit = lost;
     if (lost != 0)

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "lab/output/export/json.h"
+#include "lab/output/export/impact_json.h"
 #include "lab/session/language/language.h"
 #include "sim/warnings/warnings.h"
 #include "sim/engine/controls.h"
@@ -79,6 +79,12 @@ static void variant_put(struct json *json, struct session *session, uint32_t i)
     json_string(json, "name", variant->name);
     if (variant->change[0])
         json_string(json, "change", variant->change);
+
+    const struct impact impact = impact_read(world);
+    json_open(json, "summary", '{');
+    impact_json_write(json, &impact);
+    json_close(json, '}');
+
     json_open(json, "metrics", '{');
     for (uint32_t id = component_next(world, 0, KIND_NONE); id;
          id = component_next(world, id, KIND_NONE))

@@ -61,6 +61,14 @@ void json_u64(struct json *json, const char *name, uint64_t number)
     fprintf(json->file, "%" PRIu64, number);
 }
 
+void json_seconds(struct json *json, const char *name, uint64_t time_ns)
+{
+    char seconds[32];
+    text_add_decimal(&TEXT(seconds), (int64_t)((time_ns + MS_NS / 2) / MS_NS), 3);
+    name_put(json, name);
+    fputs(seconds, json->file);
+}
+
 void json_null(struct json *json, const char *name)
 {
     name_put(json, name);

@@ -319,6 +319,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
                                      .down_ns = (int64_t)outage_seconds_live_ns(world)};
     status->downtime_ns = (int64_t)downtime_ns(world);
     status->is_down = status_is_service_down(world);
+    status->impact = impact_read(world);
     status->requests = request_facts_compute(world);
     status->values[STATUS_FAILURES] = status->sent = status->requests.unsent;
     for (int i = 0; history && history->probes && i < STATUS_PROBES; i++)

@@ -9,6 +9,7 @@
 #ifndef LAB_SESSION_SNAPSHOT_STATUS_H
 #define LAB_SESSION_SNAPSHOT_STATUS_H
 
+#include "lab/session/snapshot/impact.h"
 #include "sim/client/request_facts.h"
 #include "sim/engine/resource.h"
 #include "sim/ledger/write_totals.h"
@@ -80,6 +81,7 @@ struct system_status {
     bool has_silent_chat;   /* Deliveries were due in the last second, but none arrived. */
     bool is_underserving;   /* Clearly fewer requests succeed than are due. */
     struct request_facts requests;
+    struct impact impact;          /* What users have suffered since 0 s. */
     int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */
     enum status_response response;
     enum status_unit lost_unit;
@@ -160,6 +162,10 @@ void status_history_copy(struct status_history *to, const struct status_history 
 void status_history_free(struct status_history *history);
 /* The number of samples up to and including `time_ns`. */
 uint32_t status_history_until(const struct status_history *history, uint64_t time_ns);
+
+/* Returns what users have suffered from the last sample at or before `from_ns` until `status`. */
+struct impact status_impact_since(const struct system_status *status,
+                                  const struct status_history *history, uint64_t from_ns);
 
 /* The worst moment from `from_ns` on: the first at which LOST has its final value; without a loss
  * the last with the lowest share of successful requests; if none failed, that of the highest p99.

@@ -15,7 +15,9 @@
  */
 #include "sim/engine/component_log.h"
 #include "sim/engine/minmax.h"
+#include "sim/ledger/session_expiry.h"
 #include "sim/net/resp_session.h"
+#include "sim/net/ws.h"
 #include "sim/server/server_state.h"
 
 /* Tomcat's background thread runs every 10 s, and looks for expired sessions every sixth time. */
@@ -43,6 +45,13 @@ static void start_login(struct job *job)
 {
     job->flags |= HTTP_FLAG_SESSION;
     job->login = http_login(job->number);
+}
+
+static void sessions_record_expiry(struct world *world, const struct job *job, uint64_t expiry_ms)
+{
+    const uint32_t client = ws_client_of(world, job->visitor.client);
+    if (client != 0)
+        session_expiry_set(world, client, job->visitor.number, expiry_ms);
 }
 
 /* A 401 is not counted if the caller has disconnected, because it then logs nobody out. */
@@ -138,6 +147,7 @@ static bool memory_session_access(struct world *world, uint32_t id, const struct
         return false;
     session[ACCESSED_MS_LOW] = (uint32_t)(world->now_ns / MS_NS);
     session[ACCESSED_MS_HIGH] = (uint32_t)(world->now_ns / MS_NS >> 32);
+    sessions_record_expiry(world, job, world->now_ns / MS_NS + memory_timeout_ms(world, id));
     return true;
 }
 
@@ -167,8 +177,10 @@ static void send_command(struct world *world, uint32_t id, uint32_t job, enum jo
     const uint64_t timeout_s = parameter_get(world, id, SERVER_SESSION_TIMEOUT) / SECOND_NS;
     const bool creates = stage == STAGE_SESSION_WRITE && (j->flags & HTTP_FLAG_SESSION) != 0;
     uint64_t time_ms = j->since_ns / MS_NS;
-    if (stage == STAGE_SESSION_EXPIRE)
+    if (stage == STAGE_SESSION_EXPIRE) {
         time_ms += timeout_s * 1000;
+        sessions_record_expiry(world, j, time_ms);
+    }
 
     struct call_request request = {.target = server_target_index(POOL_SESSIONS),
                                    .message = resp_session_message(

@@ -1,0 +1,95 @@
+/* See impact_figures.h. */
+#include "sim/impact_figures.h"
+
+#include "sim/client/client_impact.h"
+#include "sim/client/downtime.h"
+#include "sim/engine/minmax.h"
+#include "sim/ledger/anomalies.h"
+#include "sim/ledger/ledger.h"
+#include "sim/rabbitmq/message_waits.h"
+#include "sim/server/server.h"
+#include "sim/sql/table_events.h"
+#include "sim/worker/worker.h"
+
+/* A row and its event are written one after the other, so a young mismatch is work in progress. */
+#define IMPACT_EVENT_GRACE_NS (2 * SECOND_NS)
+
+static uint64_t impact_count_slow_messages(const struct world *world)
+{
+    /* A Kafka topic that no worker reads is a log, in which nothing waits. */
+    if (component_next(world, 0, KIND_WORKER) == 0 && component_next(world, 0, KIND_RABBITMQ) == 0)
+        return 0;
+
+    /* The messages on a destroyed disk seem to wait until their broker restarts, but are lost. */
+    uint64_t slow = message_waits_count_slow(world);
+    for (uint32_t id = 0; slow != 0 && (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!component_kind(world, id)->hands_out)
+            continue;
+        const uint64_t lost = ledger_compute_store_loss(world, id).lost;
+        slow -= min_u64(slow, lost - min_u64(lost, ledger_kept_by(world, id).losses.lost));
+    }
+    return slow;
+}
+
+/* One repeated request can show as a repeated write, a second row, a second event, a message that
+ * is processed twice and a repeated delivery. The largest of these counts has each repetition once.
+ */
+static uint64_t impact_count_duplicates(const struct world *world)
+{
+    uint64_t repeated_writes = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (component_kind(world, id)->role == ROLE_USER)
+            repeated_writes += ledger_duplicated(world, id);
+
+    const uint64_t counts[] = {repeated_writes,
+                               anomaly_count(world, 0, ANOMALY_DUPLICATED),
+                               anomaly_count(world, 0, ANOMALY_DUPLICATE_ROW),
+                               anomaly_count(world, 0, ANOMALY_DUPLICATE_EVENT),
+                               ledger_work_of_all(world).twice,
+                               client_impact_total(world).duplicated};
+    uint64_t max = 0;
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        max = max_u64(max, counts[i]);
+    return max;
+}
+
+/* An outbox's row also has to wait for the relay's next run. */
+static uint64_t impact_event_grace_ns(const struct world *world)
+{
+    uint64_t delay_ns = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
+        if (parameter_text(world, id, WORKER_SCHEDULED)[0] != 0)
+            delay_ns = max_u64(delay_ns, parameter_get(world, id, WORKER_FIXED_DELAY));
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (parameter_text(world, id, SERVER_SCHEDULED)[0] != 0)
+            delay_ns = max_u64(delay_ns, parameter_get(world, id, SERVER_FIXED_DELAY));
+    return delay_ns + IMPACT_EVENT_GRACE_NS;
+}
+
+static uint64_t impact_count_wrong(const struct world *world)
+{
+    /* Two holders of one lock usually also overwrite each other's update. */
+    const uint64_t races = max_u64(anomaly_count(world, 0, ANOMALY_LOST_UPDATE),
+                                   anomaly_count(world, 0, ANOMALY_LOCK_OVERLAP));
+    return races + anomaly_count(world, 0, ANOMALY_STALE_READ) + impact_count_duplicates(world) +
+           table_events_count_unmatched(world, impact_event_grace_ns(world));
+}
+
+uint64_t impact_figure_read(const struct world *world, enum impact_figure figure)
+{
+    switch (figure) {
+    case IMPACT_LOST:
+        return ledger_compute_total_loss(world).lost + client_impact_total(world).lost;
+    case IMPACT_FAILED:
+        return client_impact_total(world).failed;
+    case IMPACT_LOGGED_OUT:
+        return client_impact_total(world).logged_out;
+    case IMPACT_SLOW:
+        return client_impact_total(world).slow + impact_count_slow_messages(world);
+    case IMPACT_WRONG:
+        return impact_count_wrong(world);
+    default:
+        assert(figure == IMPACT_DOWNTIME);
+        return downtime_ns(world);
+    }
+}

@@ -1,0 +1,21 @@
+/*
+ * Counts the queued messages that have waited too long for a worker's thread.
+ *
+ * The wait runs from the broker's acceptance, so it includes earlier attempts that failed. A
+ * message counts once, and no longer counts if it is lost.
+ */
+#ifndef SIM_RABBITMQ_MESSAGE_WAITS_H
+#define SIM_RABBITMQ_MESSAGE_WAITS_H
+
+#include "sim/engine/world.h"
+
+#define SLOW_MESSAGE_NS (10 * SECOND_NS)
+
+/* A thread starts on the message. `group` is its Kafka consumer group, or 0 for RabbitMQ. */
+void message_waits_record_start(struct world *world, uint32_t group, uint64_t write);
+/* The thread has finished with the message, or given it up. */
+void message_waits_record_stop(struct world *world, uint64_t write);
+/* Includes the messages that are still waiting. It reads at most about 10 s of messages. */
+uint64_t message_waits_count_slow(const struct world *world);
+
+#endif
