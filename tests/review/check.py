@@ -59,6 +59,27 @@ class Review(unittest.TestCase):
         self.assertFalse(review["cpu_measured"])
         self.assertGreater(max(rates), 2 * min(rates))
 
+    def test_faults_are_ranked_by_their_harm(self) -> None:
+        """Redis holds the sessions, and without a restart policy its crash costs more than its hang."""
+        with (self.project / "build.gradle").open("a") as build:
+            build.write("dependencies { implementation 'org.springframework.session:spring-session-data-redis' }")
+        compose = self.project / "compose.yml"
+        compose.write_text(compose.read_text().replace("restart: always\n    command", "command"))
+        findings = self.document("--cpu", "20ms", "--load", "20/s")["findings"]
+        loss, hang = [row for row in findings if row["component"] == "redis" and row["severity"] == "medium"]
+        self.assertEqual((loss["kind"], hang["kind"]), ("data-loss", "cache-errors"))
+        self.assertGreaterEqual(loss["impact"]["logged_out"], 20)
+        self.assertEqual(hang["impact"]["logged_out"], 0)
+
+    def test_the_impact_is_in_every_form(self) -> None:
+        options = "--cpu", "20ms", "--load", "20/s", "--all"
+        findings = self.document(*options)["findings"]
+        self.assertIsNone(next(row for row in findings if row["kind"] == "no-volume")["impact"])
+        failed = findings[0]["impact"]["failed"]
+        self.assertGreater(failed, 0)
+        self.assertIn(f"Impact at 20 requests/s: {failed:,} failed", self.outage("review", *options))
+        self.assertIn(f"실패 {failed:,}건", self.outage("review", "--markdown", "--lang", "ko", *options))
+
     def test_text_with_cpu_and_standard_input(self) -> None:
         text = self.outage("review", "--cpu", "20ms", "--load", "20/s", "--file", "-",
                            stdin=(self.project / "compose.yml").read_text())

@@ -114,8 +114,8 @@ class SharedNetworks(unittest.TestCase):
         self.assertIn(("failover", "redis-1"), kinds)
         self.assertEqual(review["unreached_apps"] + review["untested_services"], [])
 
-        self.assertIn("single points of failure: mysql, nginx\n", outage({}, *command, "--lang", "en"))
-        self.assertIn("단일 장애 지점인 서비스: mysql, nginx\n", outage({}, *command, "--all", "--lang", "ko"))
+        self.assertIn("single points of failure: nginx, mysql\n", outage({}, *command, "--lang", "en"))
+        self.assertIn("단일 장애 지점인 서비스: nginx, mysql\n", outage({}, *command, "--all", "--lang", "ko"))
 
     def test_a_server_beside_another_is_no_single_point(self) -> None:
         for replicas, expected in (1, ["app", "nginx"]), (2, ["nginx"]):

@@ -58,6 +58,12 @@ def make_cart(properties="", code=CART, boot="3.5.6", redis="image: 'redis:7'"):
     return make_app(code, REDIS + properties, "data-redis", boot) | make_compose(redis=redis)
 
 
+def make_sessions():
+    files = make_cart(code=WEB, redis="image: redis, restart: always, volumes: ['data:/data'], command: redis-server")
+    files["build.gradle"] += "dependencies { implementation 'org.springframework.session:spring-session-data-redis' }"
+    return files
+
+
 def make_shop(properties="", code=ITEMS, db="image: 'mysql:8.4'"):
     return make_app(code, MYSQL + properties, "data-jpa") | make_compose(db=db)
 
@@ -112,7 +118,7 @@ def measure_fault(world, finding):
                "timed out": metrics.get("visitors.timed_out", 0), "restarts": total("restarts")}
     if finding["kind"] in ("data-loss", "stays-down"):
         end = measure(script + "at 100s mark repaired\n", "110s")
-        figures["lost"] = end["world.acked_lost"]
+        figures["lost"], figures["logged out"] = end["world.acked_lost"], end.get("visitors.logged_out", 0)
         figures["failed at the end"] = end["world.failed"] - measure(script, "100s")["world.failed"]
     return figures
 
@@ -123,6 +129,7 @@ PROMISES = {"all requests succeed": ("failed", 0), "almost all requests succeed"
             "fewer unrelated requests fail": ("unrelated", 0.5), "fewer requests time out": ("timed out", 0.5),
             "fewer requests fail": ("failed", 0.5), "no healthy pod is restarted": ("restarts", 0),
             "no write is lost": ("lost", 0), "fewer writes are lost": ("lost", 0.5),
+            "no user is logged out": ("logged out", 0), "fewer users are logged out": ("logged out", 0.5),
             "the containers start again": ("failed at the end", 0)}
 
 
@@ -212,9 +219,7 @@ class Fixes(unittest.TestCase):
     def test_redis_timeout(self):
         old_boot = make_cart(boot="2.7.18")
         old_boot[PROPERTIES] = old_boot[PROPERTIES].replace("spring.data.", "spring.")
-        sessions = make_cart(code=WEB)
-        sessions["build.gradle"] += "dependencies { implementation 'org.springframework.session:spring-session-data-redis' }"
-        for files in make_cart(), old_boot, sessions:
+        for files in make_cart(), old_boot, make_sessions():
             project = self.offer(files)
             project.copy_properties()
             project.check()
@@ -378,6 +383,17 @@ class Fixes(unittest.TestCase):
     def test_aof(self):
         for storage in "volumes: ['data:/data'], ", "", "tmpfs: /data, ":
             project = self.offer(make_cart(redis=f"image: redis, {storage}command: redis-server"))
+            self.add_redis_options(project)
+            project.check()
+
+    def test_lost_sessions_count_as_logouts(self):
+        for settings, users in ("", 20), ("set visitors people=100\n", 100):
+            project = Project(self, make_sessions() | {"outage.lab": settings}, "aof", "20/s")
+            impact = project.finding["impact"]
+            self.assertEqual((impact["lost"], impact["recovers"]), (0, True))
+            # A late 401 for an old cookie logs a user out again.
+            self.assertTrue(users <= impact["logged_out"] <= 1.2 * users, impact)
+            self.assertEqual(project.fix["impact"]["logged_out"], 0)
             self.add_redis_options(project)
             project.check()
 

@@ -101,7 +101,8 @@ static bool is_worse(const struct review *review, const struct finding_origin *a
     if (a->harm != b->harm)
         return a->harm < b->harm;
     if (a->harm == HARM_LOSS)
-        return a->trial->lost[a->component] > b->trial->lost[b->component];
+        return impact_harm(&a->trial->losses[a->component]) >
+               impact_harm(&b->trial->losses[b->component]);
     if (a->trial->has_failed_over != b->trial->has_failed_over)
         return b->trial->has_failed_over;
     /* Nearly every project keeps the pool's default timeout, so other findings are more
@@ -179,7 +180,10 @@ static void finding_write(const struct review *review, const struct finding_orig
     finding->is_single_point = is_single_point(review, origin);
     finding->fault = trial->target.fault;
     finding->counts = trial->counts;
-    finding->counts.writes_lost = origin->harm == HARM_LOSS ? trial->lost[origin->component] : 0;
+    if (origin->harm == HARM_LOSS)
+        finding->counts.loss = trial->losses[origin->component];
+    /* The trial has recovered only because an operator started the containers. */
+    finding->counts.impact.is_down |= origin->harm == HARM_STAYS_DOWN;
     text_add(&TEXT(finding->command), trial->target.command);
     title_write(review, origin, &TEXT(finding->title));
     finding->script = xmalloc(bytes);
@@ -294,7 +298,8 @@ void findings_collect(struct review *review)
             origin_offer(review, origins, &count,
                          (struct finding_origin){harm_of(review, trial, id), id, trial});
         for (uint32_t data_store = 1; data_store < search->id_limit; data_store++)
-            if (trial->lost[data_store] > 0 && !review_fact(review, data_store, FACT_OUTSIDE, NULL))
+            if (!impact_is_zero(&trial->losses[data_store]) &&
+                !review_fact(review, data_store, FACT_OUTSIDE, NULL))
                 origin_offer(review, origins, &count,
                              (struct finding_origin){HARM_LOSS, data_store, trial});
     }

@@ -274,30 +274,36 @@ void fixes_plan(struct review *review, struct finding_draft *draft)
 /* Returns the count that a fix has to reduce. */
 static uint64_t harm_count(enum harm harm, const struct review_counts *counts)
 {
-    const uint64_t by_harm[] = {
-        [HARM_CASCADE] = counts->unrelated_failed, [HARM_RESTARTS] = counts->restarts,
-        [HARM_LOSS] = counts->writes_lost,         [HARM_LONG_WAIT] = counts->timed_out,
-        [HARM_STAYS_DOWN] = counts->stays_down,    [HARM_FAILURES] = counts->failed};
+    const uint64_t by_harm[] = {[HARM_CASCADE] = counts->unrelated_failed,
+                                [HARM_RESTARTS] = counts->restarts,
+                                [HARM_LOSS] = (uint64_t)impact_harm(&counts->loss),
+                                [HARM_LONG_WAIT] = counts->timed_out,
+                                [HARM_STAYS_DOWN] = counts->stays_down,
+                                [HARM_FAILURES] = counts->failed};
     return by_harm[harm];
 }
 
-/* The counts depend on the assumed load, so an outcome reports only the direction of the change. */
+/* An outcome is the promise that holds beyond the assumed load, so it has no figures. */
 static const char *outcome_of(const struct review *review, const struct finding_draft *draft,
                               const struct review_counts *counts)
 {
     enum harm harm = draft->origin.harm;
     uint64_t before = harm_count(harm, &draft->finding.counts), after = harm_count(harm, counts);
+    const bool has_only_logouts = draft->finding.counts.loss.lost == 0;
     const char *const resolved_texts[] = {
         [HARM_CASCADE] = TR("unrelated requests succeed", "무관한 요청은 성공"),
         [HARM_RESTARTS] = TR("no healthy pod is restarted", "정상 파드는 재시작되지 않음"),
-        [HARM_LOSS] = TR("no write is lost", "쓰기 유실 없음"),
+        [HARM_LOSS] = has_only_logouts ? TR("no user is logged out", "로그아웃되는 사용자 없음")
+                                       : TR("no write is lost", "쓰기 유실 없음"),
         [HARM_LONG_WAIT] = TR("requests fail fast", "요청이 빨리 실패"),
         [HARM_STAYS_DOWN] = TR("the containers start again", "컨테이너가 다시 시작됨"),
         [HARM_FAILURES] = TR("almost all requests succeed", "거의 모든 요청이 성공")};
     const char *const reduced_texts[] = {
         [HARM_CASCADE] = TR("fewer unrelated requests fail", "무관한 요청의 실패 감소"),
         [HARM_RESTARTS] = TR("fewer pods are restarted", "파드 재시작 감소"),
-        [HARM_LOSS] = TR("fewer writes are lost", "쓰기 유실 감소"),
+        [HARM_LOSS] = has_only_logouts
+                          ? TR("fewer users are logged out", "로그아웃되는 사용자 감소")
+                          : TR("fewer writes are lost", "쓰기 유실 감소"),
         [HARM_LONG_WAIT] = TR("fewer requests time out", "타임아웃되는 요청 감소"),
         [HARM_FAILURES] = TR("fewer requests fail", "실패하는 요청 감소")};
     if (harm != HARM_LOSS && harm != HARM_STAYS_DOWN && counts->requests > 0 &&
@@ -326,7 +332,7 @@ void fixes_evaluate(struct review *review, struct finding_draft *draft)
         if (!belongs_to_finding)
             continue;
         fix->counts = trial->counts;
-        fix->counts.writes_lost = trial->lost[origin->component];
+        fix->counts.loss = trial->losses[origin->component];
         if (trial->error[0]) {
             text_add(&TEXT(fix->outcome), trial->error);
             continue;

@@ -4,6 +4,9 @@
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/review/search.h"
 
+/* Harms that differ by a smaller factor are noise, and rank as equal. */
+#define HARM_NOISE 1.1
+
 static const struct {
     const char *name, *lesson;
     enum review_severity severity;
@@ -168,9 +171,9 @@ const char *basis_label(enum fact_basis basis, enum language language)
     return labels[basis].in[language];
 }
 
-/* Findings are ordered by severity. Among the medium findings, confirmed ones come before
- * questions, and those that apply to most projects come last. Within a group, each kind appears
- * once before any appears again, so that a short report shows different problems. */
+/* Findings are grouped by severity. Among the medium findings, confirmed ones come before
+ * questions, and those that apply to most projects come last. A group begins with one of each
+ * mistake that hurts without a fault, continues with the faults, and ends with the rest. */
 static unsigned rank_of(const struct review_search *search, uint32_t index)
 {
     const struct review_finding *finding = &search->drafts[index]->finding;
@@ -187,7 +190,47 @@ static unsigned rank_of(const struct review_search *search, uint32_t index)
                      : finding->kind == FINDING_STAYS_DOWN      ? 3
                      : finding->is_question                     ? 2
                                                                 : 1;
-    return (2 * group + is_repeat) * FINDING_KINDS + finding->kind;
+    if (finding->command[0])
+        return 4 * group + 1;
+    if (is_repeat)
+        return 4 * group + 3;
+    return 4 * group + (finding->kind <= FINDING_NO_EFFECT ? 0 : 2);
+}
+
+/* Of two findings with the same rank, the fault with more harm comes first. */
+static bool finding_precedes(const struct review_finding *a, const struct review_finding *b)
+{
+    const double a_harm = impact_harm(&a->counts.impact), b_harm = impact_harm(&b->counts.impact);
+    if (a->command[0] && (a_harm > HARM_NOISE * b_harm || b_harm > HARM_NOISE * a_harm))
+        return a_harm > b_harm;
+    return a->kind < b->kind;
+}
+
+/* A question without evidence has only placeholders in the model, and the findings about
+ * transactions run in a small world of their own, so neither shows figures. */
+static void impacts_describe(const struct review *review, struct review_finding *finding)
+{
+    const enum language language = review->options.language;
+    const bool has_figures = finding->command[0] && !finding->lacks_evidence;
+    if (has_figures) {
+        struct text line = TEXT_CLEARED(finding->impact_line);
+        text_printf(&line, TR("Impact at %s requests/s: ", "초당 %s건일 때의 영향: "),
+                    GROUPED(review_load(review)));
+        impact_append_line(&line, &finding->counts.impact, language);
+    }
+
+    for (struct review_fix *fix = finding->fixes; fix < finding->fixes + finding->fix_count;
+         fix++) {
+        if (!fix->outcome[0])
+            continue;
+        struct text result = TEXT_CLEARED(fix->result);
+        text_printf(&result, " → %s", fix->outcome);
+        if (has_figures && !impact_is_zero(&fix->counts.impact)) {
+            text_add(&result, TR(" (remaining: ", " (남는 영향: "));
+            impact_append_line(&result, &fix->counts.impact, language);
+            text_add(&result, ")");
+        }
+    }
 }
 
 /* Phrases a finding that depends on an unknown fact as a question, and caps its severity at
@@ -220,9 +263,13 @@ void findings_rank(struct review *review)
         struct review_finding *finding = &search->drafts[i]->finding;
         if (finding->is_question)
             phrase_as_question(review, finding);
+        impacts_describe(review, finding);
         unsigned rank = rank_of(search, i);
         uint32_t at = review->finding_count++;
-        for (; at > 0 && rank < ranks[at - 1]; at--) {
+        for (; at > 0 &&
+               (rank < ranks[at - 1] ||
+                (rank == ranks[at - 1] && finding_precedes(finding, &review->findings[at - 1])));
+             at--) {
             review->findings[at] = review->findings[at - 1];
             ranks[at] = ranks[at - 1];
         }

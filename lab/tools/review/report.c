@@ -59,8 +59,8 @@ static void fix_write(struct writer *writer, const struct review_finding *findin
     char label[32];
     text_printf(&TEXT(label),
                 "   %s: ", review_fix_label(finding, fix, writer->review->options.language));
-    report_printf(writer, ITEM, label, "%s%s%s%s", writer->is_markdown ? label : "", fix->change,
-                  fix->outcome[0] ? " → " : "", fix->outcome);
+    report_printf(writer, ITEM, label, "%s%s%s", writer->is_markdown ? label : "", fix->change,
+                  fix->result);
     report_printf(writer, ITEM, "     ", TR("Precondition: %s Risk: %s", "전제: %s 위험: %s"),
                   fix->precondition, fix->risk);
 }
@@ -107,6 +107,8 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t positi
     for (uint32_t i = 0; i < finding->evidence_count && i < writer->layout.facts; i++)
         evidence_write(writer, &finding->evidence[i], i > 0 ? &finding->evidence[i - 1] : NULL);
     omitted_write(writer, finding, writer->layout.facts);
+    if (finding->impact_line[0])
+        report_printf(writer, ITEM, "   ", "%s", finding->impact_line);
     if (main_fix)
         fix_write(writer, finding, main_fix);
     if (main_fix && writer->shows_all)

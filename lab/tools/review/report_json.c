@@ -1,5 +1,5 @@
 /* Writes a review as a JSON document with the schema outage.review/1. */
-#include "lab/output/export/json.h"
+#include "lab/output/export/impact_json.h"
 #include "lab/tools/review/report.h"
 
 static void write_json_name_list(struct json *json, const char *name, const struct variables *list)
@@ -33,7 +33,8 @@ static void write_json_evidence(struct json *json, const char *name,
     json_close(json, '}');
 }
 
-static void write_json_review_counts(struct json *json, const struct review_counts *counts)
+static void write_json_review_counts(struct json *json, const struct review_counts *counts,
+                                     bool is_simulated)
 {
     json_open(json, "counts", '{');
     json_u64(json, "requests", counts->requests);
@@ -41,9 +42,17 @@ static void write_json_review_counts(struct json *json, const struct review_coun
     json_u64(json, "timed_out", counts->timed_out);
     json_u64(json, "unrelated", counts->unrelated);
     json_u64(json, "unrelated_failed", counts->unrelated_failed);
-    json_u64(json, "writes_lost", counts->writes_lost);
+    json_u64(json, "writes_lost", counts->loss.lost);
     json_u64(json, "restarts", counts->restarts);
     json_bool(json, "stays_down", counts->stays_down);
+    json_close(json, '}');
+
+    if (!is_simulated) {
+        json_null(json, "impact");
+        return;
+    }
+    json_open(json, "impact", '{');
+    impact_json_write(json, &counts->impact);
     json_close(json, '}');
 }
 
@@ -79,7 +88,7 @@ static void write_json_finding(struct json *json, const struct review_finding *f
     json_string(json, "command", finding->command);
     json_string(json, "title", finding->title);
     json_string(json, "consequence", finding->consequence);
-    write_json_review_counts(json, &finding->counts);
+    write_json_review_counts(json, &finding->counts, finding->script != NULL);
     json_open(json, "evidence", '[');
     for (uint32_t i = 0; i < finding->evidence_count; i++)
         write_json_evidence(json, NULL, &finding->evidence[i]);
@@ -99,7 +108,7 @@ static void write_json_finding(struct json *json, const struct review_finding *f
         struct advice advice = review_fix_make_advice(fix);
         advice_write_json(json, &advice, language);
         advice_release(&advice);
-        write_json_review_counts(json, &fix->counts);
+        write_json_review_counts(json, &fix->counts, fix->commands[0] != 0);
         json_close(json, '}');
     }
     json_close(json, ']');

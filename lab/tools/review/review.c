@@ -161,7 +161,7 @@ static void baseline_evaluate(struct review *review, const struct trial *trial)
 {
     struct review_search *search = review->search;
     uint64_t configured_load = parameter_get(search->world, search->client, CLIENT_RATE) / RATE_ONE;
-    uint64_t load = search->load ? search->load : configured_load;
+    uint64_t load = review_load(review);
     /* Arrivals are random, so a small load needs some slack. */
     bool is_healthy = trial->counts.requests > 0 &&
                       trial->counts.failed * 100 <= trial->counts.requests &&
@@ -203,6 +203,13 @@ static void assumptions_collect(struct review *review)
              search->load);
     if (search->load && !review->options.load)
         variables_add(&review->assumptions, sentence, "");
+    if (search->has_assumed_people)
+        variables_add(
+            &review->assumptions,
+            TR("Each logged-in user sends one request a second. Set people= to change their "
+               "number.",
+               "로그인한 사용자는 초당 1건씩 요청합니다. 사용자 수는 people=로 바꿀 수 있습니다."),
+            "");
     if (search->has_unrelated)
         variables_add(&review->assumptions,
                       TR("Some additional requests are unrelated to other components and need only "

@@ -15,6 +15,7 @@
 
 #include "lab/advice/advice.h"
 #include "lab/output/report/spof.h"
+#include "lab/session/snapshot/impact.h"
 #include "lab/tools/import/common/facts.h"
 
 #define REVIEW_TEXT_BYTES     720
@@ -35,11 +36,15 @@ struct review_options {
     unsigned jobs;            /* Threads; 0 means one per core. */
 };
 
-/* The counts of one run, from its fault to its end. */
+/* The result of one run. The request counts cover REVIEW_FAULT_NS, and identify the problem. */
 struct review_counts {
+    struct impact impact; /* What users suffered from the fault until the recovery. */
+    uint64_t end_ns;      /* When the impact was read. */
+    /* The writes and sessions in the impact that the component of a data-loss finding lost. */
+    struct impact loss;
     uint64_t requests, failed;
     uint64_t unrelated, unrelated_failed; /* Requests that need nothing but their first server. */
-    uint64_t writes_lost;                 /* Acknowledged writes and messages. */
+
     uint64_t restarts;  /* Restarts of components other than the one that failed. */
     uint64_t timed_out; /* Failed requests that got no response in time. */
     bool stays_down;    /* The component did not come back without an operator. */
@@ -65,8 +70,10 @@ struct review_fix {
     char change[REVIEW_TEXT_BYTES];
     char precondition[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES]; /* One sentence each. */
     char outcome[REVIEW_TEXT_BYTES]; /* The effect of the same fault with this fix, or "". */
-    char commands[1024];             /* The lines that were simulated, or "". */
-    const char *blocks;              /* The names of the tested blocks that apply it, or NULL. */
+    /* What follows `change` in a report: an arrow, the outcome and the remaining impact, or "". */
+    char result[REVIEW_TEXT_BYTES];
+    char commands[1024]; /* The lines that were simulated, or "". */
+    const char *blocks;  /* The names of the tested blocks that apply it, or NULL. */
     struct review_counts counts;
     /* At most one fix per finding is recommended. The others were only tried. */
     bool is_recommended;
@@ -83,7 +90,7 @@ enum review_severity {
     SEVERITY_NOTE    /* The harm is brief, or does not reach the requests. */
 };
 
-/* Among findings of the same severity, the earlier kind comes first. */
+/* Among findings of the same severity and harm, the earlier kind comes first. */
 enum finding_kind {
     FINDING_PROXY_REJECTED,
     FINDING_NO_UPGRADE,
@@ -119,6 +126,8 @@ struct review_finding {
     char question[REVIEW_TEXT_BYTES]; /* "Does app set a timeout for redis?", or "". */
     /* For a question, the ranking prepends the question to this text. */
     char consequence[REVIEW_TEXT_BYTES];
+    /* "Impact at 200 requests/s: ...", or "" if the figures would say nothing about the project. */
+    char impact_line[REVIEW_TEXT_BYTES];
     /* Other affected calls, what the fixes leave unsolved, or "". */
     char remark[REVIEW_TEXT_BYTES];
     struct review_counts counts;

@@ -16,16 +16,14 @@ struct trial {
     char *script;
     struct spof_part target; /* TRIAL_FAULT: what fails, and how. */
     uint64_t window_ns;      /* TRIAL_CAPACITY: how long it measures. */
-    /* TRIAL_SCRIPT: if set, a worker thread calls this at the end to read more from the world. */
-    void (*inspect)(struct trial *trial, struct world *world);
-    uint64_t inspected_value; /* The value that `inspect` has read. */
-    struct review_fix *fix;   /* The fix that it tries, or NULL. */
+
+    struct review_fix *fix; /* The fix that it tries, or NULL. */
     struct review_counts counts;
-    uint64_t *lost;  /* Lost acknowledged writes, by the ID of the component that stored them. */
-    uint32_t caller; /* The app that waits longest for the failing component, or 0. */
-    bool has_failed_over; /* Requests succeeded again while the component was still out. */
-    bool is_saturated;    /* All threads of the caller were busy at the fault's end. */
-    char repairs[1024];   /* The commands that ended the fault, each scheduled with `at`. */
+    struct impact *losses; /* The lost writes and sessions, by the ID of their store. */
+    uint32_t caller;       /* The app that waits longest for the failing component, or 0. */
+    bool has_failed_over;  /* Requests succeeded again while the component was still out. */
+    bool is_saturated;     /* All threads of the caller were busy at the fault's end. */
+    char repairs[1024];    /* The commands that ended the fault, each scheduled with `at`. */
     char error[REVIEW_TEXT_BYTES];
 };
 
@@ -61,7 +59,7 @@ struct review_search {
     /* By ID: the component is on the first client's path, up to and including its first servers. */
     bool *is_entry;
     bool *is_reached; /* By ID: some client's requests reach the component. */
-    bool has_unrelated;
+    bool has_unrelated, has_assumed_people;
     size_t world_bytes;     /* The length of the review's world without the unrelated client. */
     uint64_t load, cpu_ns;  /* These override the world's own values unless they are 0. */
     uint64_t measured_rate; /* The request rate in the k6 summary, or 0. */
@@ -88,6 +86,8 @@ bool review_is_machine(const struct review *review, const struct spof_part *comp
 bool review_is_sql(const struct world *world, uint32_t id);
 /* Fills `components`, `shared_host` and what the search needs to know about the world. */
 void review_describe(struct review *review);
+/* Returns the requests per second of the first client. */
+uint64_t review_load(const struct review *review);
 /* Writes `world` for the search's current load and CPU time. */
 void review_world_write(struct review *review);
 /* Returns true if the caller sends requests to the target, directly or through a Kubernetes
@@ -139,6 +139,7 @@ struct trial_worker {
         PHASE_RECOVERING
     } phase;
     uint64_t until_ns;
+    uint64_t harmed_ns; /* When the system was last down after the repair, or logged a user out. */
     struct review_counts start_counts, late_counts; /* The second is read at PHASE_FAILING's end. */
 };
 

@@ -284,7 +284,7 @@ void review_describe(struct review *review)
     shared_host_write(review);
 }
 
-static uint64_t review_load(const struct review *review)
+uint64_t review_load(const struct review *review)
 {
     const struct review_search *search = review->search;
     return search->load ? search->load
@@ -305,6 +305,22 @@ void review_unrelated_write(const struct review *review, FILE *out, const char *
             " on %s to=%s op=http route=no-backend rate=%" PRIu64 "/s connections=200 timeout=5s\n",
             review_name(review, component_at(search->world, search->client)->machine), address,
             secondary_load(review));
+}
+
+/* Without people=, each connection has a session, and the few busy ones would hide the logouts. */
+static bool needs_people(const struct review_search *search)
+{
+    const struct world *world = search->world;
+    if (!search->is_entry[search->client] ||
+        parameter_get(world, search->client, CLIENT_PEOPLE) != 0)
+        return false;
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        const char *sessions = parameter_text(world, id, SERVER_SESSIONS);
+        if (sessions[0] && strcmp(sessions, "no") != 0)
+            return true;
+    }
+    return false;
 }
 
 void review_world_write(struct review *review)
@@ -331,6 +347,9 @@ void review_world_write(struct review *review)
     if (search->load > 300 && search->is_entry[search->client]) /* Each request may wait for 5 s. */
         fprintf(out, "set %s connections=%" PRIu64 "\n", review_name(review, search->client),
                 6 * load);
+    search->has_assumed_people = needs_people(search) && load > 0;
+    if (search->has_assumed_people)
+        fprintf(out, "set %s people=%" PRIu64 "\n", review_name(review, search->client), load);
     search->world_bytes = (size_t)ftell(out);
     if (search->has_unrelated)
         review_unrelated_write(review, out, parameter_text(world, search->client, CLIENT_TO));

@@ -61,16 +61,13 @@ static void calls_cite(struct review *review, struct review_finding *finding,
 
 /* The first trial of a finding has the code as it is, and the second has the fix. */
 static void trials_add(struct review *review, struct review_finding *finding,
-                       struct review_fix *fix, const char *script,
-                       void (*inspect)(struct trial *, struct world *))
+                       struct review_fix *fix, const char *script)
 {
     char fixed_script[SCRIPT_BYTES + sizeof fix->commands];
     text_printf(&TEXT_CLEARED(fixed_script), "%s%s", script, fix->commands);
     finding->script = xstrdup(script);
-    trial_add_script(review, script)->inspect = inspect;
-    struct trial *trial = trial_add_script(review, fixed_script);
-    trial->inspect = inspect;
-    trial->fix = fix;
+    trial_add_script(review, script);
+    trial_add_script(review, fixed_script)->fix = fix;
 }
 
 /* --- HTTP calls ------------------------------------------------------------------------------- */
@@ -178,16 +175,10 @@ static void http_plan(struct review *review, const struct fact *call)
     }
     text_add(&TEXT(fix->commands), "edit with-call move call before begin\n");
     http_script_write(review, call->component, &TEXT_CLEARED(script));
-    trials_add(review, finding, fix, script, NULL);
+    trials_add(review, finding, fix, script);
 }
 
 /* --- Message sends ---------------------------------------------------------------------------- */
-
-static void orphans_count(struct trial *trial, struct world *world)
-{
-    trial->inspected_value =
-        (uint64_t)metric_by_name(world, component_find(world, "orders"), "events_without_row");
-}
 
 static void send_plan(struct review *review, const struct fact *call)
 {
@@ -225,7 +216,7 @@ static void send_plan(struct review *review, const struct fact *call)
                          "at 20s edit with-send add \"throw rolled-back\" before commit\n"
                          "at 30s edit with-send remove throw\nat 45s set callers rate=0/s\n",
                 is_rabbit ? "rabbitmq" : "kafka");
-    trials_add(review, finding, fix, script, orphans_count);
+    trials_add(review, finding, fix, script);
 }
 
 void transactions_plan(struct review *review)
@@ -248,8 +239,8 @@ static void finding_evaluate(struct review *review, struct review_finding *findi
                              const struct trial *before, const struct trial *after)
 {
     bool is_http = finding->kind == FINDING_HTTP_IN_TRANSACTION;
-    uint64_t harm = is_http ? before->counts.unrelated_failed : before->inspected_value,
-             remaining_harm = is_http ? after->counts.unrelated_failed : after->inspected_value;
+    uint64_t harm = is_http ? before->counts.unrelated_failed : before->counts.impact.wrong,
+             remaining_harm = is_http ? after->counts.unrelated_failed : after->counts.impact.wrong;
     if (before->error[0] || after->error[0])
         return;
     finding->counts = before->counts;

@@ -1,7 +1,7 @@
 /*
- * Runs one trial, in which the world warms up, is measured under a fault and recovers. The lost
- * writes are then counted.
+ * Runs one trial, in which the world warms up, is measured under a fault and recovers.
  */
+#include "lab/base/words/words.h"
 #include "lab/output/report/spof_run.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/review/search.h"
@@ -12,7 +12,9 @@
 #define LATE_WINDOW_NS (5 * SECOND_NS)
 
 /* Components with a restart policy are running again by then. */
-#define BOOT_NS         (5 * SECOND_NS)
+#define BOOT_NS (5 * SECOND_NS)
+/* Users notice a lost session only at their next request. */
+#define SETTLE_NS       (5 * SECOND_NS)
 #define RECOVERY_END_NS (180 * SECOND_NS)
 
 static struct trial *trial_queue(struct review *review, enum trial_type type, const char *world,
@@ -23,7 +25,7 @@ static struct trial *trial_queue(struct review *review, enum trial_type type, co
     size_t bytes = strlen(world) + strlen(commands) + sizeof target->command + 32;
     trial->type = type;
     trial->script = xmalloc(bytes);
-    trial->lost = xcalloc(search->id_limit, sizeof *trial->lost);
+    trial->losses = xcalloc(search->id_limit, sizeof *trial->losses);
     struct text script = {trial->script, bytes, 0, false};
     text_printf(&script, "%s%s", world, commands);
     if (target) {
@@ -71,13 +73,13 @@ struct trial *trial_add_script(struct review *review, const char *script)
 void trial_free(struct trial *trial)
 {
     free(trial->script);
-    free(trial->lost);
+    free(trial->losses);
     free(trial);
 }
 
 static struct review_counts read_counts(struct world *world, const char *faulted_name)
 {
-    struct review_counts counts = {0};
+    struct review_counts counts = {.impact = impact_read(world)};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         bool is_unrelated = strcmp(component_at(world, id)->name, UNRELATED) == 0;
         uint64_t failed = (uint64_t)metric_by_name(world, id, "failed");
@@ -109,6 +111,8 @@ static void measure(const struct review *review, struct trial_worker *worker, st
     const struct review_counts now = read_counts(world, trial->target.name),
                                *before = &worker->start_counts;
     trial->counts = (struct review_counts){
+        .impact = impact_between(&before->impact, &now.impact),
+        .end_ns = worker->until_ns,
         .requests = now.requests - before->requests,
         .failed = now.failed - before->failed,
         .timed_out = now.timed_out - before->timed_out,
@@ -133,8 +137,8 @@ static void repair(struct trial_worker *worker, const char *verb, const char *na
                     line);
 }
 
-/* Starts the stopped processes that have no restart policy, as an operator would, because their
- * losses can be counted only once they are running. */
+/* Starts the stopped processes that have no restart policy, as an operator would, because
+ * users find out what they have lost only once the system runs again. */
 static void start_stopped_processes(struct trial_worker *worker, const struct world *world)
 {
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
@@ -147,14 +151,51 @@ static void start_stopped_processes(struct trial_worker *worker, const struct wo
     }
 }
 
-static void losses_count(const struct review *review, struct trial *trial,
+static bool has_lost_sessions(const struct review *review, const struct trial *trial, uint32_t id)
+{
+    const struct world *world = review->search->world;
+    const uint32_t target = component_find(world, trial->target.name);
+    if (id != target && component_at(world, id)->machine != target)
+        return false;
+
+    for (uint32_t app = 0; (app = component_next(world, app, KIND_SERVER)) != 0;)
+        if (word_listed(review_name(review, id), parameter_text(world, app, SERVER_SESSIONS)))
+            return true;
+    return false;
+}
+
+/* A host can have several stores, and each needs a finding for its own share of the impact. */
+static void losses_attribute(const struct review *review, struct trial *trial,
+                             const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next_in(review->search->world, id, ROLE_SERVICE)) != 0;) {
+        trial->losses[id].lost = ledger_compute_store_loss(world, id).lost;
+        if (has_lost_sessions(review, trial, id))
+            trial->losses[id].logged_out = trial->counts.impact.logged_out;
+    }
+}
+
+/* Returns true once the system has recovered, or has had enough time to do so. */
+static bool recovery_end(const struct review *review, struct trial_worker *worker,
                          const struct world *world)
 {
-    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
-        if (id < review->search->id_limit) {
-            trial->lost[id] = ledger_kept_by(world, id).losses.lost;
-            trial->counts.writes_lost += trial->lost[id];
-        }
+    struct trial *trial = worker->trial;
+    const struct impact now = impact_read(world);
+    const uint64_t known_logouts = trial->counts.impact.logged_out;
+    trial->counts.impact = impact_between(&worker->start_counts.impact, &now);
+    if (now.is_down || trial->counts.impact.logged_out > known_logouts ||
+        ledger_of_all(world).unreachable > 0)
+        worker->harmed_ns = worker->until_ns;
+    if (worker->until_ns < worker->harmed_ns + SETTLE_NS && worker->until_ns < RECOVERY_END_NS) {
+        worker->until_ns += SECOND_NS;
+        return false;
+    }
+
+    trial->counts.end_ns = worker->until_ns;
+    /* A hang loses writes only through a failover, which no persistence setting prevents. */
+    if (trial->target.fault != SPOF_HANG)
+        losses_attribute(review, trial, world);
+    return true;
 }
 
 /* Performs the actions at the end of a phase. Returns true after the last phase. */
@@ -176,35 +217,23 @@ static bool phase_end(const struct review *review, struct trial_worker *worker, 
         return false;
     case PHASE_MEASURING:
         measure(review, worker, world);
-        if (trial->inspect)
-            trial->inspect(trial, world);
-        if (trial->type != TRIAL_FAULT || trial->target.fault == SPOF_HANG) {
-            snprintf(trial->repairs, sizeof trial->repairs, "at %us resume %s\n",
-                     (unsigned)(worker->until_ns / SECOND_NS), trial->target.name);
+        if (trial->type != TRIAL_FAULT)
             return true;
-        }
+        if (trial->target.fault == SPOF_HANG)
+            repair(worker, "resume", trial->target.name);
         if (trial->target.fault == SPOF_POWER_CUT)
             repair(worker, "power-on",
                    trial->target.host[0] ? trial->target.host : trial->target.name);
+        worker->harmed_ns = worker->until_ns;
         worker->until_ns += BOOT_NS;
         return false;
     case PHASE_BOOTING:
-        start_stopped_processes(worker, world);
-        /* Only the losses remain to be counted, and that needs no traffic. */
-        for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
-            char line[2 * NAME_BYTES];
-            snprintf(line, sizeof line, "set %s rate=0/s", component_at(world, id)->name);
-            session_line(worker->session, line, &(struct error){0});
-        }
-        worker->until_ns += SECOND_NS;
-        return false;
+        if (trial->target.fault != SPOF_HANG)
+            start_stopped_processes(worker, world);
+        return recovery_end(review, worker, world);
     default:
         worker->phase = PHASE_RECOVERING;
-        worker->until_ns += SECOND_NS;
-        if (ledger_of_all(world).unreachable > 0 && worker->until_ns < RECOVERY_END_NS)
-            return false;
-        losses_count(review, trial, world);
-        return true;
+        return recovery_end(review, worker, world);
     }
 }
 

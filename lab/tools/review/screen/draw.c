@@ -12,9 +12,9 @@ static void append_fix(struct text *to, const struct model *model,
 {
     text_printf(to, fix->is_recommended ? "\n" UI_GOOD_BOLD("%s:") : "\n" UI_MUTED("%s:"),
                 review_fix_label(finding, fix, model->language));
-    text_printf(to, " " UI_CODE("%s") "%s%s\n" UI_MUTED("%s") " %s " UI_MUTED("%s") " %s",
-                fix->change, fix->outcome[0] ? " → " : "", fix->outcome,
-                TR("Precondition:", "전제:"), fix->precondition, TR("Risk:", "위험:"), fix->risk);
+    text_printf(to, " " UI_CODE("%s") "%s\n" UI_MUTED("%s") " %s " UI_MUTED("%s") " %s",
+                fix->change, fix->result, TR("Precondition:", "전제:"), fix->precondition,
+                TR("Risk:", "위험:"), fix->risk);
 }
 
 void project_view_describe(struct text *to, const struct model *model,
@@ -33,7 +33,9 @@ void project_view_describe(struct text *to, const struct model *model,
             text_printf(to, UI_WARN("[%s]") " ", basis_label(evidence->basis, model->language));
         text_printf(to, UI_CODE("%s"), evidence->text);
     }
-    text_add(to, finding->fix_count || finding->remark[0] ? gap : "");
+    text_add(to, finding->fix_count || finding->remark[0] || finding->impact_line[0] ? gap : "");
+    if (finding->impact_line[0])
+        text_printf(to, "\n%s", finding->impact_line);
     if (main_fix)
         append_fix(to, model, finding, main_fix);
     for (uint32_t i = 0; is_full && i < finding->fix_count; i++)

@@ -52,10 +52,8 @@ static void replay_finding(struct model *model)
     if (!finding->script || !open_world(model, finding->script))
         return;
     snprintf(model->selected, sizeof model->selected, "%s", finding->component);
-    /* The replay stops where the finding stopped counting, so that both show the same figures.
-     * Lost writes are known only after the recovery, so that replay goes on. */
-    if (!finding->counts.writes_lost)
-        model->drive.pause_ns = REVIEW_FAULT_AT_NS + REVIEW_FAULT_NS;
+    /* The replay stops where the finding stopped counting, so that both show the same figures. */
+    model->drive.pause_ns = finding->counts.end_ns;
     drive_play(model, true);
     drive_skip(model, REVIEW_FAULT_AT_NS - LEAD_IN_NS);
     if (!model->message[0])

@@ -57,15 +57,15 @@ static void a_replay_ends_on_the_count_of_its_finding(void **state)
     assert_true(open_word(model, OUTAGE_SOURCE_DIR "/tests/review/shop"));
     const struct review_counts counts = project_view_of(model)->review->findings[0].counts;
     assert_true(counts.failed > 0 && counts.unrelated_failed > 0);
+    assert_shows(lab, "Impact at 200 requests/s");
     press(lab, KEY_CODE_ENTER);
     finish_work(lab);
-    run_frames(lab, 40 * SECOND_NS);
+    run_frames(lab, counts.end_ns);
     assert_false(model->drive.playing);
-    assert_int_equal(model->look.status.values[STATUS_FAILURES],
-                     counts.failed + counts.unrelated_failed);
+    assert_int_equal(model->look.status.impact.failed, counts.impact.failed);
     type(lab, " ");
     run_frames(lab, SECOND_NS);
-    assert_true(now_ns(lab) > REVIEW_FAULT_AT_NS + REVIEW_FAULT_NS);
+    assert_true(now_ns(lab) > counts.end_ns);
     close_lab(lab);
 }
 
