@@ -1,6 +1,8 @@
 /*
  * Twins: which two of the variants are looked at, and what was done to one of them alone.
  */
+#include "lab/session/twins.h"
+
 #include <string.h>
 
 #include "lab/session/session_state.h"
@@ -29,6 +31,11 @@ bool session_pair(const struct session *session, uint32_t pair[2])
 {
     memcpy(pair, session->pair, sizeof session->pair);
     return session->forked && session->variant_count > 1;
+}
+
+const struct world *session_split_world(const struct session *session)
+{
+    return session->forked && !session->fork.of_file ? session->base : NULL;
 }
 
 /* Was it said to all at once?  Each has it then, at the same time. */

@@ -1,203 +1,201 @@
-/* Compares two variants on measurements that are aggregated over all clients and hosts. */
+/* Finds the measurements in which two variants really differ. */
 #include "lab/app/compare/variant_text.h"
 
-#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
+#include "lab/app/model/guide.h"
 #include "lab/app/numbers/figures.h"
+#include "lab/app/numbers/metric_labels.h"
+#include "lab/app/snapshot/variant_snapshots.h"
+#include "lab/base/files/alloc.h"
+#include "lab/output/price/price.h"
+#include "lab/session/snapshot/metric_history.h"
+#include "sim/engine/ascii.h"
 
-#define TENTH_PERCENT (PERCENT_ONE / 10)
+#define COMPARISON_MIN_PERCENT         2
+#define COMPARISON_MIN_LATENCY_PERCENT 20
+#define COMPARISON_MIN_SAMPLES         4
 
-enum aggregation {
-    SUM_OF_CLIENTS,
-    MAX_OF_CLIENTS,
-    SHARE_OF_CLIENTS,
-    SUM_OF_MACHINES,
-    COUNT_OF_MACHINES
-};
-
-/* The measurements in display order, except that larger differences are listed first. */
-static const struct cost_metric {
-    enum aggregation aggregation;
-    const char *metric;
-    const char *label[LANGUAGES];
-} cost_metrics[] = {{SUM_OF_CLIENTS, "refused", {"refused", "거절"}},
-                    {SHARE_OF_CLIENTS, "acked", {"success rate", "성공률"}},
-                    {SUM_OF_CLIENTS, "timed_out", {"timed out", "타임아웃"}},
-                    {MAX_OF_CLIENTS, "latency_p99", {"overall p99", "전체 p99"}},
-                    {MAX_OF_CLIENTS, "latency_p50", {"overall p50", "전체 p50"}},
-                    {SUM_OF_MACHINES, "disk_written", {"disk writes", "디스크 쓰기"}},
-                    {SUM_OF_CLIENTS, "bytes", {"network traffic", "네트워크 전송량"}},
-                    {COUNT_OF_MACHINES, "", {"hosts", "호스트"}}};
-
-_Static_assert(sizeof cost_metrics / sizeof *cost_metrics + 1 == COMPARISON_ITEMS_MAX,
-               "the number comes before them");
-
-static bool is_aggregated_component(const struct part *component, enum aggregation aggregation)
+static const struct look *comparison_snapshot(const struct model *model, unsigned side)
 {
-    return aggregation < SUM_OF_MACHINES ? part_is_user(component)
-                                         : component->kind == KIND_MACHINE;
+    return &model->twins.looks[twins_variant(model, side)];
 }
 
-/* Reads one component's metric. Returns false if it is unknown or hidden. */
-static bool read_component_metric(const struct look *snapshot, const struct part *component,
-                                  const char *metric, struct value *value)
+struct impact comparison_get_impact(const struct model *model, uint32_t variant)
 {
-    const struct figure *figure = look_figure_of(snapshot, component, metric);
-    bool known = figure && figure->known && !figure->hidden;
-    *value = known ? figure->value : (struct value){0};
-    return known;
+    struct impact impact = impact_between(&variants_get_split(model)->impact,
+                                          &model->twins.looks[variant].status.impact);
+    impact.is_down = false;
+    return impact;
 }
 
-/* Computes the success rate of all finished requests and messages. It is rounded down to 0.1%,
- * so 100% means that none failed. */
-static bool compute_success_rate(const struct look *snapshot, struct value *value)
+static bool differs_by_percent(double a, double b, int percent)
 {
-    static const char *const outcomes[] = {"acked", "deliveries", "refused", "timed_out", "missed"};
-    int64_t succeeded = 0, total = 0;
-    for (uint32_t i = 0; i < snapshot->part_count; i++)
-        for (size_t k = 0;
-             part_is_user(&snapshot->parts[i]) && k < sizeof outcomes / sizeof *outcomes; k++) {
-            int64_t number = look_number(snapshot, &snapshot->parts[i], outcomes[k]);
-            if (metric_is_hidden(snapshot, &snapshot->parts[i], outcomes[k]))
-                return false;
-            succeeded += k < 2 ? number : 0;
-            total += number;
-        }
-    *value = (struct value){.unit = UNIT_PERCENT};
-    if (total > 0)
-        value->number = succeeded * (int64_t)(100 * PERCENT_ONE / TENTH_PERCENT) / total *
-                        (int64_t)TENTH_PERCENT;
-    return total > 0;
+    return 100 * a < (100 - percent) * b || 100 * b < (100 - percent) * a;
 }
 
-static bool aggregate_cost_metric(const struct look *snapshot,
-                                  const struct cost_metric *cost_metric, struct value *value)
+/* Random arrivals vary a count by its square root, and a difference within twice that is noise. */
+static bool differs_beyond_chance(int64_t a, int64_t b)
 {
-    bool known = false;
-    *value = (struct value){.unit = UNIT_COUNT};
-    if (cost_metric->aggregation == SHARE_OF_CLIENTS)
-        return compute_success_rate(snapshot, value);
-    for (uint32_t i = 0; i < snapshot->part_count; i++) {
-        const struct part *component = &snapshot->parts[i];
-        struct value component_value;
-        if (!is_aggregated_component(component, cost_metric->aggregation))
-            continue;
-        if (metric_is_hidden(snapshot, component, cost_metric->metric))
-            return false;
-        if (cost_metric->aggregation == COUNT_OF_MACHINES)
-            component_value = (struct value){.unit = UNIT_COUNT, .number = 1};
-        else if (!read_component_metric(snapshot, component, cost_metric->metric, &component_value))
-            continue;
-        known = true;
-        value->unit = component_value.unit;
-        if (cost_metric->aggregation != MAX_OF_CLIENTS)
-            value->number += component_value.number;
-        else if (component_value.number > value->number)
-            value->number = component_value.number;
-    }
-    return known;
-}
-
-static int64_t absolute_difference(const struct model *model, const struct part *component,
-                                   const char *metric)
-{
-    const struct look *other = comparison_snapshot(model, 1);
-    int64_t a = look_number(comparison_snapshot(model, 0), component, metric);
-    int64_t b = look_number(other, look_part(other, component->name), metric);
-    return a < b ? b - a : a - b;
-}
-
-/* Lists the clients that account for the difference, such as "batch". The list is left empty if
- * all of them do. */
-static void append_differing_clients(const struct model *model, const char *metric, struct text *to)
-{
-    const struct look *snapshot = comparison_snapshot(model, 0);
-    uint32_t differing_count = 0, client_count = 0;
-    int64_t total = 0;
-    for (uint32_t i = 0; i < snapshot->part_count; i++)
-        if (part_is_user(&snapshot->parts[i]))
-            total += absolute_difference(model, &snapshot->parts[i], metric);
-    for (uint32_t i = 0; i < snapshot->part_count && total; i++) {
-        const struct part *component = &snapshot->parts[i];
-        if (!part_is_user(component))
-            continue;
-        client_count++;
-        if (absolute_difference(model, component, metric) < total / 10 + 1)
-            continue;
-        text_add(to, differing_count++ ? ", " : "");
-        text_add(to, component->name);
-    }
-    if (differing_count == client_count)
-        text_clear(to);
-}
-
-/* A difference of more than 25%, or from zero, is large. For the success rate, the failure rates
- * are compared. */
-static enum difference_size classify_difference(const struct cost_metric *cost_metric,
-                                                const struct value values[2])
-{
-    int64_t full_rate =
-        cost_metric->aggregation == SHARE_OF_CLIENTS ? (int64_t)(100 * PERCENT_ONE) : 0;
-    int64_t a = full_rate ? full_rate - values[0].number : values[0].number;
-    int64_t b = full_rate ? full_rate - values[1].number : values[1].number;
-    int64_t min = a < b ? a : b, max = a < b ? b : a;
-    return min == max ? DIFFERENCE_NONE : max > min + min / 4 ? DIFFERENCE_LARGE : DIFFERENCE_SMALL;
-}
-
-static bool make_cost_item(const struct model *model, const struct cost_metric *cost_metric,
-                           struct comparison_item *item)
-{
-    struct value values[2];
-    struct text clients = TEXT(item->clients);
-    for (unsigned side = 0; side < 2; side++)
-        if (!aggregate_cost_metric(comparison_snapshot(model, side), cost_metric, &values[side]))
-            return false;
-    /* Omit a measurement that is 0 in both variants. */
-    if (values[0].number == 0 && values[1].number == 0)
+    const double gap = (double)a - (double)b;
+    if (gap * gap <= 4 * ((double)a + (double)b))
         return false;
-    for (unsigned side = 0; side < 2; side++) {
-        struct text value_text = TEXT_CLEARED(item->values[side]);
-        figures_add_beside(&value_text, model, &values[side], &values[!side]);
+    return differs_by_percent((double)a, (double)b, COMPARISON_MIN_PERCENT);
+}
+
+/* --- The summary ------------------------------------------------------------------------------ */
+
+/* Returns the difference in harm, which is 0 for the downtime, or -1 if chance explains it. */
+static double weigh_difference(const struct impact impacts[2], enum impact_figure figure)
+{
+    /* The downtime counts in tenths of a second, so that a shift of a few requests is no news. */
+    const uint64_t step = figure == IMPACT_DOWNTIME ? SECOND_NS / 10 : 1;
+    const int64_t a = (int64_t)(impact_get(&impacts[0], figure) / step);
+    const int64_t b = (int64_t)(impact_get(&impacts[1], figure) / step);
+    /* A single lost or wrong record counts if the other variant has none. */
+    const bool breaks_guarantee = (figure == IMPACT_LOST || figure == IMPACT_WRONG) && !a != !b;
+    if (!breaks_guarantee && !differs_beyond_chance(a, b))
+        return -1;
+
+    const double gap =
+        impact_figure_harm(&impacts[0], figure) - impact_figure_harm(&impacts[1], figure);
+    return gap < 0 ? -gap : gap;
+}
+
+static unsigned list_impact_differences(const struct model *model, struct comparison_item *items)
+{
+    const struct impact impacts[2] = {comparison_get_impact(model, twins_variant(model, 0)),
+                                      comparison_get_impact(model, twins_variant(model, 1))};
+    double weights[IMPACT_FIGURES];
+    for (enum impact_figure figure = 0; figure < IMPACT_FIGURES; figure++)
+        weights[figure] = weigh_difference(impacts, figure);
+
+    for (unsigned count = 0;; count++) {
+        enum impact_figure largest = 0;
+        for (enum impact_figure figure = 0; figure < IMPACT_FIGURES; figure++)
+            if (weights[figure] > weights[largest])
+                largest = figure;
+        if (weights[largest] < 0)
+            return count;
+
+        struct comparison_item *item = &items[count];
+        weights[largest] = -1;
+        text_add(&TEXT(item->label), impact_labels[largest].title.in[model->language]);
+        item->label[0] = ascii_lower(item->label[0]);
+        for (unsigned side = 0; side < 2; side++)
+            impact_append_value(&TEXT(item->values[side]), &impacts[side], largest,
+                                model->language);
     }
-    text_clear(&clients);
-    if (cost_metric->aggregation == SUM_OF_CLIENTS || cost_metric->aggregation == MAX_OF_CLIENTS)
-        append_differing_clients(model, cost_metric->metric, &clients);
-    snprintf(item->label, sizeof item->label, "%s", cost_metric->label[model->language]);
-    item->difference = classify_difference(cost_metric, values);
-    item->metric = cost_metric->metric;
-    return true;
 }
 
-/* Disk writes are omitted while any component hides its metrics, because a disk with no writes
- * would reveal the answer about what is persisted. */
-static bool is_cost_metric_hidden(const struct model *model, const struct cost_metric *cost_metric)
+/* --- A watched metric, the latency and the cost ----------------------------------------------- */
+
+/* A route has no figures in a snapshot, so its metric comes from the chart. */
+static bool read_watched_value(const struct look *snapshot, const char *name, struct value *value)
 {
+    const struct figure *figure = look_figure(snapshot, name);
+    const struct chart *chart = snapshot->charts;
+    if (figure) {
+        *value = figure->value;
+        return figure->known && !figure->hidden && !figure->counting;
+    }
+    if (!snapshot->chart_count || chart->hidden || strcmp(chart->name, name) != 0)
+        return false;
+
+    value->unit = (enum unit)chart->unit;
+    return track_at(&(struct track){.chart = chart, .unit = chart->unit},
+                    (uint32_t)(snapshot->now_ns / chart->step_ns) - 1, &value->number);
+}
+
+/* A lesson's question, or else a file's first watched metric, says what the variants are about. */
+static bool make_watched_item(const struct model *model, struct comparison_item *item)
+{
+    const char *asked = model->guide ? model->guide->metric(model) : NULL;
+    const char *name = asked ? asked : session_watched_name(model->session, 0);
+    if (!name)
+        return false;
+
+    /* The summary covers the clients, and a counter would include the time before the split. */
     const struct look *snapshot = comparison_snapshot(model, 0);
-    for (uint32_t i = 0; i < snapshot->part_count && cost_metric->aggregation == SUM_OF_MACHINES;
-         i++)
-        if (snapshot->parts[i].hides)
-            return true;
-    return false;
+    const struct metric_name metric = metric_name_of(name);
+    const struct metric *row = metric_name_row(snapshot, &metric);
+    const struct part *owner = look_part_of(snapshot, name);
+    if (!asked && ((owner && part_is_user(owner)) ||
+                   (variants_get_split(model)->time_ns && (!row || row->type == METRIC_COUNTER))))
+        return false;
+
+    struct value values[2];
+    for (unsigned side = 0; side < 2; side++)
+        if (!read_watched_value(comparison_snapshot(model, side), name, &values[side]))
+            return false;
+    if (!append_metric_label(&TEXT(item->label), snapshot, &metric, model->language))
+        text_add(&TEXT(item->label), name);
+    for (unsigned side = 0; side < 2; side++)
+        figures_add_beside(&TEXT(item->values[side]), model, &values[side], &values[!side]);
+    /* A gauge, such as the sum of a few rows, does not vary like a count of requests. */
+    return differs_by_percent((double)values[0].number, (double)values[1].number,
+                              COMPARISON_MIN_PERCENT);
 }
 
-unsigned comparison_list_costs(const struct model *model, struct comparison_item *items)
+static int compare_latencies(const void *a, const void *b)
 {
-    static const enum difference_size order[] = {DIFFERENCE_LARGE, DIFFERENCE_SMALL,
-                                                 DIFFERENCE_NONE};
-    struct comparison_item unsorted[COMPARISON_ITEMS_MAX];
-    unsigned found = 0, count = 0;
-    for (size_t i = 0; i < sizeof cost_metrics / sizeof *cost_metrics; i++)
-        found += !is_cost_metric_hidden(model, &cost_metrics[i]) &&
-                 make_cost_item(model, &cost_metrics[i], &unsorted[found]);
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
-        for (unsigned k = 0; k < found; k++)
-            if (unsorted[k].difference == order[i])
-                items[count++] = unsorted[k];
-    return count;
+    const int64_t left = *(const int64_t *)a, right = *(const int64_t *)b;
+    return (left > right) - (left < right);
 }
 
-void comparison_set_loss_clients(const struct model *model, struct comparison_item *item)
+/* Returns the median of each second's p99 since the split, or 0 if there are too few. A median
+ * ignores the spike of a fault, which the summary counts. */
+static int64_t find_typical_p99_ns(const struct look *snapshot, uint64_t split_ns)
 {
-    struct text clients = TEXT_CLEARED(item->clients);
-    append_differing_clients(model, "lost", &clients);
+    const struct status_history *history = &snapshot->tracks.status;
+    const uint32_t end = status_history_until(history, snapshot->now_ns);
+    int64_t *latencies_ns = xmalloc((end + 1) * sizeof *latencies_ns);
+    size_t count = 0;
+    for (uint32_t i = status_history_until(history, split_ns); i < end; i++)
+        if (history->samples[i].response == STATUS_RESPONDING)
+            latencies_ns[count++] = history->samples[i].values[STATUS_LATENCY];
+
+    qsort(latencies_ns, count, sizeof *latencies_ns, compare_latencies);
+    const int64_t median_ns = count >= COMPARISON_MIN_SAMPLES ? latencies_ns[count / 2] : 0;
+    free(latencies_ns);
+    return median_ns;
+}
+
+static bool make_latency_item(const struct model *model, struct comparison_item *item)
+{
+    int64_t p99_ns[2];
+    text_add(&TEXT(item->label), tr(model->language, "typical p99", "평상시 p99"));
+    for (unsigned side = 0; side < 2; side++) {
+        p99_ns[side] = find_typical_p99_ns(comparison_snapshot(model, side),
+                                           variants_get_split(model)->time_ns);
+        figures_add_result(&TEXT(item->values[side]),
+                           &(struct value){.unit = UNIT_DURATION, .number = p99_ns[side]},
+                           model->language);
+    }
+    return p99_ns[0] && p99_ns[1] &&
+           differs_by_percent((double)p99_ns[0], (double)p99_ns[1], COMPARISON_MIN_LATENCY_PERCENT);
+}
+
+static bool make_cost_item(const struct model *model, struct comparison_item *item)
+{
+    struct cost costs[2];
+    text_add(&TEXT(item->label), tr(model->language, "monthly cost", "월 비용"));
+    for (unsigned side = 0; side < 2; side++) {
+        costs[side] = cost_of_snapshot(prices_get(), comparison_snapshot(model, side));
+        money_add_dollars(&TEXT(item->values[side]), costs[side].monthly.cents);
+    }
+    return costs[0].monthly.cents != costs[1].monthly.cents && !costs[0].too_large_count &&
+           !costs[1].too_large_count;
+}
+
+unsigned comparison_list_differences(const struct model *model,
+                                     struct comparison_item items[COMPARISON_ITEMS_MAX])
+{
+    /* Any figure of the summary could give away the answer to an open guess. */
+    const bool is_shown = !session_hides(model->session);
+    unsigned count = is_shown ? list_impact_differences(model, items) : 0;
+    count += is_shown && make_latency_item(model, &items[count]);
+    count += make_cost_item(model, &items[count]);
+    return count + make_watched_item(model, &items[count]);
 }

@@ -1,26 +1,28 @@
 /* Describes how two variants and their results differ. */
-#ifndef LAB_APP_TWINS_WORDS_H
-#define LAB_APP_TWINS_WORDS_H
+#ifndef LAB_APP_COMPARE_VARIANT_TEXT_H
+#define LAB_APP_COMPARE_VARIANT_TEXT_H
 
 #include "lab/app/model/variants.h"
 
-#define COMPARISON_ITEMS_MAX 9
-
-enum difference_size { DIFFERENCE_NONE, DIFFERENCE_SMALL, DIFFERENCE_LARGE };
+/* The summary's figures are followed by the latency, the cost and a watched metric. */
+#define COMPARISON_ITEMS_MAX (IMPACT_FIGURES + 3)
 
 /* A measurement, and its value in A and in B. */
 struct comparison_item {
-    char label[160], values[2][80];
-    char clients[80]; /* The clients for which it differs, or "" if it differs for all. */
-    enum difference_size difference;
-    const char *metric;
+    char label[160], values[2][40];
 };
 
-const struct look *comparison_snapshot(const struct model *model, unsigned side);
-/* Lists the measurements with the largest difference first, and returns their number. */
-unsigned comparison_list_costs(const struct model *model, struct comparison_item *items);
-void comparison_set_loss_clients(const struct model *model, struct comparison_item *item);
-/* Appends each variant's main number, their changes and their costs, as lines for --plain. */
+/* Returns what a variant's users have suffered since the split, with the downtime so far. */
+struct impact comparison_get_impact(const struct model *model, uint32_t variant);
+/* Lists what differs by more than chance, and returns the count. The figures of the summary come
+ * first, in the order of the harm that their difference makes. */
+unsigned comparison_list_differences(const struct model *model,
+                                     struct comparison_item items[COMPARISON_ITEMS_MAX]);
+/* Says that the list is empty. */
+const char *comparison_describe_tie(const struct model *model);
+/* Appends "Since 12.5 s, ", or nothing if the comparison counts from 0 s. */
+void comparison_append_period(struct text *to, const struct model *model);
+/* Appends each variant's summary, their changes and their differences, as lines for --plain. */
 void twins_add(struct text *to, const struct model *model);
 
 #endif

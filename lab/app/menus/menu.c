@@ -9,6 +9,7 @@
 
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
+#include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/world_edit/world_writer.h"
 #include "lab/world_edit/wiring.h"
 #include "lab/session/language/script.h"
@@ -101,11 +102,14 @@ void menu_step(struct model *model, int by)
 void menu_apply(struct model *model)
 {
     struct menu *menu = menu_of(model);
+    const uint32_t earlier_changes = model->twins.changes[1];
+    /* Only the add menu has tabs, and only its rows name a whole change. */
+    const bool is_named = menu->tab_count > 0;
     model_back(model);
     if (menu->design.brief && menu->changes_system)
         menu->design.apply(model, &menu->plan);
-    else
-        building_apply_plan(model, &menu->plan);
+    else if (building_apply_plan(model, &menu->plan) && is_named)
+        variants_name_change(model, earlier_changes, menu->rows[menu->cursor].label);
 }
 
 void menu_choose(struct model *model)

@@ -30,15 +30,6 @@ static uint32_t find_sample_index_before(const struct run_samples *samples, uint
     return time_ns ? status_history_until(&samples->snapshot->tracks.status, time_ns - 1) : 0;
 }
 
-static int64_t count_lost_between_samples(const struct system_status *from,
-                                          const struct system_status *to)
-{
-    int64_t before = from->lost_unit == to->lost_unit ? from->values[STATUS_LOST] : 0;
-    return status_is_wrong(to) || to->values[STATUS_LOST] < before
-               ? 0
-               : to->values[STATUS_LOST] - before;
-}
-
 /* Faults between the same two samples cannot be measured separately. */
 static bool continues_fault_result(const struct run_samples *samples, uint64_t latest_ns,
                                    uint64_t next_ns)
@@ -54,36 +45,15 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
     const struct system_status *first =
         get_status_sample(samples, find_sample_index_before(samples, result->start_ns));
     const struct system_status *last = get_status_sample(samples, end);
-    result->lost_unit = last->lost_unit;
-    result->lost = count_lost_between_samples(first, last);
-    result->downtime_ns = last->downtime_ns - first->downtime_ns;
+    result->impact = impact_between(&first->impact, &last->impact);
+    result->impact.is_down = false;
     /* A gap becomes downtime only once it is long, and then counts from its start. */
-    result->was_down =
-        first->is_down || first->is_underserving || first->requests.dead_broker ||
-        (first->offered && !first->values[STATUS_THROUGHPUT]) ||
-        result->downtime_ns > (int64_t)(last->now_ns - first->now_ns + SECOND_NS / 2);
+    result->was_down = first->is_down || first->is_underserving || first->requests.dead_broker ||
+                       (first->offered && !first->values[STATUS_THROUGHPUT]) ||
+                       result->impact.downtime_ns > last->now_ns - first->now_ns + SECOND_NS / 2;
     result->has_other_change |= result->trace != TRACE_SPIKE && result->trace != TRACE_RUSH &&
                                 first->offered > 0 &&
                                 2 * last->offered > 3 * first->offered + LOAD_NOISE_RATE;
-    result->unsent = last->requests.unsent - first->requests.unsent;
-    for (uint32_t i = find_sample_index_before(samples, result->start_ns) + 1; i <= end; i++) {
-        const struct system_status *sample = get_status_sample(samples, i);
-        const struct system_status *earlier = get_status_sample(samples, i - 1);
-        const int64_t interval_ns = (int64_t)(sample->now_ns - earlier->now_ns);
-        result->has_stalled |= sample->has_silent_chat || sample->requests.overdue > 0;
-        if (sample->requests.offline > result->max_offline)
-            result->max_offline = sample->requests.offline;
-        if (sample->requests.offline)
-            result->offline_ns += interval_ns;
-        if (sample->values[STATUS_FAILURES] > earlier->values[STATUS_FAILURES])
-            result->failing_ns += interval_ns;
-        if (sample->requests.dead_broker)
-            result->unconfirmed_ns += interval_ns;
-    }
-
-    /* The total falls when a client is removed. */
-    if (last->values[STATUS_FAILURES] > first->values[STATUS_FAILURES])
-        result->failed = last->values[STATUS_FAILURES] - first->values[STATUS_FAILURES];
 }
 
 /* One command may cause several events, such as a cut for each link of a partition. */

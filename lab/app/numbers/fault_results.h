@@ -1,4 +1,4 @@
-/* Computes how much the totals grew from each fault to the next, without claiming a cause. */
+/* Computes what users suffered from each fault to the next, without claiming a cause. */
 #ifndef LAB_APP_NUMBERS_FAULT_RESULTS_H
 #define LAB_APP_NUMBERS_FAULT_RESULTS_H
 
@@ -16,14 +16,9 @@ void fix_times_add(struct fix_times *fixes, uint64_t time_ns);
 /* A fault during an outage continues the period of the fault before it. */
 struct fault_result {
     uint64_t start_ns;
-    enum trace_id trace;  /* The event of the first fault. */
-    unsigned fault_count; /* It is 0 if only a fix stopped a process. */
-    enum status_unit lost_unit;
-    int64_t lost, failed, unsent, downtime_ns;
-    int64_t max_offline, offline_ns; /* The WebSocket users who were stranded or disconnected. */
-    int64_t failing_ns;              /* The time in which any request failed. */
-    int64_t unconfirmed_ns; /* The time in which messages were published to a dead broker. */
-    bool has_stalled;      /* A chat's stall is no downtime while it is shorter than the timeout. */
+    enum trace_id trace;   /* The event of the first fault. */
+    unsigned fault_count;  /* It is 0 if only a fix stopped a process. */
+    struct impact impact;  /* `is_down` is clear, because the run may still recover. */
     bool was_down;         /* An overload, for example, had already hurt the service. */
     bool has_other_change; /* More traffic, or a host's or link's new setting, may be to blame. */
 };

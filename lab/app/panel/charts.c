@@ -1,6 +1,7 @@
 /* Defines the charts, and turns a sample into a value and a style. */
 #include "lab/app/panel/series.h"
 #include "lab/tui/ui/diagram.h"
+#include "sim/engine/minmax.h"
 
 /* --- Charts ----------------------------------------------------------------------------------- */
 
@@ -64,6 +65,20 @@ struct panel_chart panel_make_metric_chart(const char *metric, enum unit unit)
 
 /* --- A run from a status history -------------------------------------------------------------- */
 
+int64_t panel_read_status_value(const struct system_status *status, enum status_field field,
+                                const struct impact *split)
+{
+    const int64_t value = status->values[field];
+    if (!split || (field != STATUS_LOST && field != STATUS_FAILURES))
+        return value;
+    /* The field names one kind of wrong data, whereas the summary adds up all kinds. */
+    if (field == STATUS_LOST && status_is_wrong(status))
+        return value - (int64_t)min_u64((uint64_t)value, split->wrong);
+
+    const struct impact since = impact_between(split, &status->impact);
+    return (int64_t)(field == STATUS_LOST ? since.lost : since.failed);
+}
+
 struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                              const struct panel_chart *chart, uint32_t index)
 {
@@ -80,7 +95,11 @@ struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                   .is_underserving = status->is_underserving};
     if (chart->field == STATUS_FIELDS)
         return sample;
-    sample.value = status->values[chart->field];
+    sample.value = panel_read_status_value(status, chart->field, run->split);
+    if (chart->counts_logouts)
+        sample.value =
+            (int64_t)impact_between(run->split ? run->split : &(struct impact){0}, &status->impact)
+                .logged_out;
     sample.is_hidden = present->hidden[chart->field];
     if (chart->field == STATUS_THROUGHPUT) {
         sample.limit = status->offered;

@@ -35,6 +35,7 @@ struct panel_chart {
     unsigned metric_flags;
     int id; /* The run's `read` function may identify its metric by this. */
     bool counts_loss;
+    bool counts_logouts; /* The chart of STATUS_LOST draws the logouts instead. */
     struct words label, short_label;
     const char *noun;        /* What a total counts, as an English plural. May be NULL. */
     const char *limit_label; /* If it is set, the limit is drawn however far away it is. */
@@ -60,8 +61,12 @@ struct panel_run {
     uint32_t count;                /* The last sample is the present. */
     uint64_t baseline_ns;          /* The first fault, before which values are normal, or 0. */
     int64_t latency_goal_ns;       /* For panel_make_status_run; 0 if there is none. */
+    const struct impact *split;    /* For panel_make_status_run, as in panel_read_status_value. */
 };
 
+/* With a `split`, the lost data and the failures are those of the summary since then. */
+int64_t panel_read_status_value(const struct system_status *status, enum status_field field,
+                                const struct impact *split);
 /* STATUS_LOST gives the failed requests if the system cannot lose data. `snapshot` may be NULL. */
 struct panel_chart panel_make_status_chart(const struct look *snapshot, enum status_field field);
 /* The label is left to the caller. */

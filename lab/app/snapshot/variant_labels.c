@@ -67,8 +67,48 @@ static void append_command(void *user, const struct command *command, const char
         text_printf(text, "%s%s", text->used ? ", " : "", line);
 }
 
+/* The menus' words for B's changes. They apply only while B has exactly these changes. */
+struct named_changes {
+    char words[LINE_BYTES], commands[LINE_BYTES];
+    uint32_t count;
+    enum language language;
+};
+static const struct state_type named_changes_type = {sizeof(struct named_changes)};
+
+static bool use_named_changes(struct model *model)
+{
+    const struct named_changes *named = model_state(model, &named_changes_type);
+    struct twins *comparison = &model->twins;
+    if (!named->count || named->count != comparison->changes[1] || comparison->changes[0] ||
+        named->language != model->language || strcmp(named->commands, comparison->change[1]) != 0)
+        return false;
+
+    comparison->differs[0][0] = 0;
+    memcpy(comparison->differs[1], named->words, sizeof named->words);
+    return true;
+}
+
+void variants_name_change(struct model *model, uint32_t earlier_changes, const char *words)
+{
+    struct named_changes *named = model_state(model, &named_changes_type);
+    if (!twins_exist(model) || (earlier_changes && earlier_changes != named->count))
+        return;
+
+    struct named_changes all = {.count = model->twins.changes[1], .language = model->language};
+    if (earlier_changes)
+        TEXT_TEMPLATE(&TEXT(all.words), "{0} + {1}", named->words, words);
+    else
+        text_add(&TEXT(all.words), words);
+    memcpy(all.commands, model->twins.change[1], sizeof all.commands);
+    *named = all;
+    use_named_changes(model);
+}
+
 void variants_build_labels(struct model *model, struct world *const worlds[2])
 {
+    if (use_named_changes(model))
+        return;
+
     for (unsigned side = 0; side < 2; side++) {
         uint32_t variant = twins_variant(model, side);
         struct settings settings = {.text = TEXT_CLEARED(model->twins.differs[side]),

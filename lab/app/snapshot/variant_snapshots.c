@@ -5,6 +5,14 @@
 
 #include "lab/app/model/variants.h"
 #include "lab/session/snapshot/metric_history.h"
+#include "lab/session/twins.h"
+
+static const struct state_type variant_split_type = {sizeof(struct variant_split)};
+
+const struct variant_split *variants_get_split(const struct model *model)
+{
+    return model_state(model, &variant_split_type);
+}
 
 static void copy_charts(struct look *to, const struct look *from)
 {
@@ -53,6 +61,13 @@ void variants_take_snapshots(struct model *model)
     struct twins *comparison = &model->twins;
     if (!twins_exist(model))
         return;
+
+    const struct world *base = session_split_world(model->session);
+    struct variant_split *split = model_state(model, &variant_split_type);
+    *split = (struct variant_split){0};
+    if (base)
+        *split = (struct variant_split){base->now_ns, impact_read(base)};
+
     for (uint32_t i = 0; i < session_variants(model->session); i++)
         look_take(&comparison->looks[i], session_variant(model->session, i)->world,
                   session_hides(model->session) ? is_hidden : NULL, model->session);

@@ -12,6 +12,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/history/pre_fault_snapshot.h"
 #include "lab/app/model/variants.h"
+#include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/picture.h"
 #include "lab/base/words/words.h"
@@ -41,6 +42,8 @@ void frame_context_init(struct frame_context *frame, const struct model *model)
 void frame_context_init_comparison(struct frame_context *frame)
 {
     const struct model *model = frame->model;
+    if (twins_exist(model) && !model->guide) /* A lesson's text quotes totals from 0 s. */
+        frame->split = &variants_get_split(model)->impact;
     if (!twins_exist(model) || model->twins.large)
         return;
     frame->sides = FRAME_CONTEXT_SIDES;

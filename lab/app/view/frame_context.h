@@ -46,6 +46,8 @@ struct frame_context {
         *case_names[FRAME_CONTEXT_SIDES]; /* The name of each case, or "" if there is only one. */
     uint32_t variants[FRAME_CONTEXT_SIDES];
     unsigned sides;
+    /* What users had suffered before the comparison, which its totals leave out, or NULL. */
+    const struct impact *split;
     const struct news *events; /* The events so far, of all cases. */
     uint32_t event_count;
     /* The frame shows a snapshot of another run, so the model's session does not apply to it. */

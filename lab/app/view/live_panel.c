@@ -135,6 +135,19 @@ static uint64_t add_live_events(struct panel *panel, const struct frame_context 
     return first_ns;
 }
 
+/* "Data lost: none" would deny the logouts of a system that has lost only sessions. */
+static bool has_lost_only_sessions(const struct frame_context *frame)
+{
+    bool has_logouts = false;
+    for (unsigned side = 0; side < frame->sides; side++) {
+        const struct system_status *status = &frame->looks[side]->status;
+        if (panel_read_status_value(status, STATUS_LOST, frame->split) > 0)
+            return false;
+        has_logouts |= status->impact.logged_out > (frame->split ? frame->split->logged_out : 0);
+    }
+    return has_logouts && !session_hides(frame->model->session);
+}
+
 void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned side,
                      const struct panel_window *window)
 {
@@ -155,6 +168,10 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
         for (panel->chart_count = 0; panel->chart_count < LIVE_PANEL_CHARTS; panel->chart_count++)
             panel->charts[panel->chart_count] =
                 panel_make_status_chart(worse, fields[panel->chart_count]);
+    if (panel->charts->field == STATUS_LOST && has_lost_only_sessions(frame)) {
+        panel->charts->counts_logouts = true;
+        panel->charts->label = panel->charts->short_label = impact_labels[IMPACT_LOGGED_OUT].title;
+    }
     /* A sum of requests and deliveries is not called "Deliveries". */
     for (int i = 0; i < panel->chart_count && worse->status.sent != 0; i++)
         if (panel->charts[i].field == STATUS_THROUGHPUT)
@@ -165,6 +182,7 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
         panel->runs[i] = panel_make_status_run(&snapshot->status, &snapshot->tracks.status);
         panel->runs[i].read = live_panel_read_sample;
         panel->runs[i].baseline_ns = baseline_ns;
+        panel->runs[i].split = frame->split;
     }
 }
 
@@ -174,7 +192,8 @@ void live_panel_draw_status(const struct frame_context *frame, struct canvas *ca
     struct status_bar bar = live_status(frame);
     bar.one_row = true;
     bar.omitted_fields = 1U << STATUS_LOST | 1U << STATUS_LATENCY | 1U << STATUS_THROUGHPUT;
-    if (panel->charts->field != STATUS_LOST || !bar.cases->status->values[STATUS_FAILURES])
+    if (panel->charts->field != STATUS_LOST ||
+        !panel_read_status_value(bar.cases->status, STATUS_FAILURES, frame->split))
         bar.omitted_fields |= 1U << STATUS_FAILURES;
     if (status_is_wrong(bar.cases->status)) /* The chart does not say what is wrong. */
         bar.omitted_fields &= ~(1U << STATUS_LOST);

@@ -16,6 +16,12 @@ bool status_bar_counts_updates(const struct status_bar *bar)
     return bar->frame && bar->frame->looks[0]->crowd.is_location;
 }
 
+static int64_t status_bar_get_value(const struct status_bar *bar,
+                                    const struct system_status *status, enum status_field field)
+{
+    return panel_read_status_value(status, field, bar->frame ? bar->frame->split : NULL);
+}
+
 /* --- Styles ----------------------------------------------------------------------------------- */
 
 /* Clients that only keep their connections open send no requests that could succeed. */
@@ -28,7 +34,7 @@ static enum style status_sample_style(const struct status_bar *bar,
                                       const struct system_status *status,
                                       const struct status_history *history, enum status_field field)
 {
-    int64_t value = status->values[field];
+    int64_t value = status_bar_get_value(bar, status, field);
     uint64_t goal_ns = bar->latency_goal_ns ? bar->latency_goal_ns : STATUS_DEFAULT_GOAL_NS;
     bool down = status->response > STATUS_RESPONDING;
     if (status->hidden[field])
@@ -112,7 +118,7 @@ static void format_total(struct value_forms *forms, const struct status_bar *bar
                                         [STATUS_MESSAGES] = "messages",
                                         [STATUS_DELIVERIES] = "deliveries"};
     enum language language = bar->language;
-    int64_t count = status->values[field];
+    int64_t count = status_bar_get_value(bar, status, field);
     enum status_unit wrong_unit = field == STATUS_LOST ? status_bar_wrong_unit(bar, status) : 0;
     for (int brief = 0; wrong_unit && brief <= 1; brief++)
         add_form(forms, "%s" UI_MUTED("%s"), GROUPED((uint64_t)count),

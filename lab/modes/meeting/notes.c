@@ -12,22 +12,38 @@
 
 #define VALUE_COLUMNS 40
 
+static void add_impact(struct text *to, const struct frame_context *stage)
+{
+    for (unsigned side = 0; side < stage->sides; side++) {
+        struct impact impact = impact_between(stage->split ? stage->split : &(struct impact){0},
+                                              &stage->looks[side]->status.impact);
+        impact.is_down = false; /* The run may still recover. */
+        text_add(to, side ? " | " : "; ");
+        impact_append_line(to, &impact, stage->model->language);
+    }
+}
+
 /* The values are drawn and read back, so that a note says exactly what the status bar does. */
 static void add_status(struct text *to, const struct model *model)
 {
     static struct frame_context stage; /* It is too large for the stack. */
     struct canvas canvas;
     char value[4 * VALUE_COLUMNS];
-    if (explore_is_shown(model))
+    enum status_field first = STATUS_LOST;
+    if (explore_is_shown(model)) {
         explore_prepare_stage_from_snapshot(&stage, model);
-    else if (flow_active(model))
+    } else if (flow_active(model)) {
         flow_stage(&stage, model);
-    else
+    } else { /* The sandbox's summary replaces the lost data and the failures. */
         frame_context_init(&stage, model);
+        frame_context_init_comparison(&stage);
+        add_impact(to, &stage);
+        first = STATUS_LATENCY;
+    }
     const struct status_bar bar = status_bar_of(&stage);
     if (!canvas_init(&canvas, 1, VALUE_COLUMNS))
         return;
-    for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
+    for (enum status_field field = first; field < STATUS_FIELDS; field++) {
         text_printf(to, "; %s",
                     field == STATUS_LOST ? status_bar_lost_label(&bar)
                                          : status_label(field, model->language));

@@ -4,52 +4,59 @@
 #include "lab/app/model/variants.h"
 #include "lab/pictures/map/map.h"
 #include "lab/app/compare/variant_text.h"
+#include "lab/app/view/caption.h"
+#include "lab/modes/sandbox/fault_report.h"
 #include "lab/modes/sandbox/panels.h"
 
-enum { MAX_OTHER_VARIANTS = 3, VARIANT_CHART_ROWS = 7 };
+enum { MAX_OTHER_VARIANTS = 3, VARIANT_CHART_ROWS = 7, PHONE_WRAP_COLUMNS = 8 };
 
-/* Describes how the first watched metric differs, because that metric is what a file's variants
- * are about. Client metrics are skipped, because the costs already cover them. */
-static const char *describe_watched_difference(struct frame_context *frame)
-{
-    const struct look *a = frame->looks[0], *b = frame->looks[1];
-    const struct part *component = a->chart_count ? look_part_of(a, a->charts[0].name) : NULL;
-    if (frame->model->guide || !a->chart_count || !b->chart_count ||
-        (component && part_is_user(component)))
-        return "";
-    const char *before = watched_value(frame, a, a->charts),
-               *after = watched_value(frame, b, b->charts);
-    return strcmp(before, after) == 0
-               ? ""
-               : frame_context_print(frame, "A → B: " UI_MUTED("%s") " %s → %s",
-                                     watched_name(frame, a, a->charts), before, after);
-}
-
-/* The measurements that differ most come first, and as many follow as fit in one row. */
+/* The largest difference comes first, and as many follow as fit. */
 static const char *describe_differences(struct frame_context *frame, int columns)
 {
     struct comparison_item items[COMPARISON_ITEMS_MAX];
-    const char *text = describe_watched_difference(frame);
-    for (unsigned i = 0, count = comparison_list_costs(frame->model, items); i < count; i++) {
-        const struct comparison_item *item = &items[i];
+    const unsigned count = comparison_list_differences(frame->model, items);
+    if (count == 0)
+        return comparison_describe_tie(frame->model);
+
+    char period[40];
+    comparison_append_period(&TEXT_CLEARED(period), frame->model);
+    const char *text = frame_context_print(frame, "%sA → B:", period);
+    for (unsigned i = 0; i < count; i++) {
         const char *longer =
-            frame_context_print(frame, "%s%s " UI_MUTED("%s") " %s → %s%s%s%s",
-                                *text ? text : "A → B:", *text ? "," : "", item->label,
-                                item->values[0], item->values[1], item->clients[0] ? " (" : "",
-                                item->clients, item->clients[0] ? ")" : "");
-        if (strcmp(item->values[0], item->values[1]) != 0 && ui_width(longer) <= columns)
+            frame_context_print(frame, "%s%s " UI_MUTED("%s") " %s → %s", text, i ? "," : "",
+                                items[i].label, items[i].values[0], items[i].values[1]);
+        if (i == 0 || ui_width(longer) <= columns)
             text = longer;
     }
-    return *text ? text
-                 : tr(frame->model->language,
-                      "The change has made no difference to losses or failed requests so far.",
-                      "변경 후에도 A와 B의 유실과 실패 건수는 아직 같습니다.");
+    return text;
+}
+
+/* Says why the users of either variant are suffering now. If nobody is, it returns `hint`. */
+static const char *explain_failures(struct frame_context *frame, int columns, const char *hint)
+{
+    const char *causes[FRAME_CONTEXT_SIDES] = {NULL};
+    for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
+        if (caption_find_affected_client(frame->looks[side]))
+            causes[side] =
+                caption_of_system(frame, side, columns - ui_width("A+B: "), false).headline;
+
+    if (!causes[1])
+        return causes[0] ? frame_context_print(frame, "A: %s", causes[0]) : hint;
+    if (causes[0] && strcmp(causes[0], causes[1]) == 0)
+        return frame_context_print(frame, "A+B: %s", causes[1]);
+
+    /* B has priority, because its cause says why the change was not enough. */
+    const char *of_b = frame_context_print(frame, "B: %s", causes[1]);
+    if (!causes[0])
+        return of_b;
+    return UI_FIT(columns, frame_context_print(frame, "A: %s  %s", causes[0], of_b), of_b);
 }
 
 static void caption_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     const struct twins *comparison = &frame->model->twins;
     enum language language = frame->model->language;
+    const int columns = ui_min(body->columns, PAGE_TEXT_COLUMNS);
     struct live_event last;
     bool identical = !comparison->changes[0] && !comparison->changes[1];
     if (identical && live_events_collect(frame, &last, 1) && last.command[0] && last.time_ns > 0 &&
@@ -67,19 +74,24 @@ static void caption_draw(struct frame_context *frame, struct canvas *canvas, str
                             "수치는 이벤트(%s: %s) 이전 값입니다. 장애는 양쪽에 적용됩니다."),
                          last.source, last.description));
     else if (identical)
-        live_caption(
-            canvas, body, tr(language, "A and B are still identical.", "A와 B는 아직 같습니다."),
-            tr(language,
-               "Press " UI_YOU("e") " or " UI_YOU("a") " to change B. Faults affect both variants.",
-               UI_YOU("e") "나 " UI_YOU(
-                   "a") "로 B를 바꿔 보세요. 장애 주입은 A와 B에 함께 적용됩니다."));
+        live_caption(canvas, body,
+                     tr(language, "A and B are still identical.", "A와 B는 아직 같습니다."),
+                     explain_failures(
+                         frame, columns,
+                         tr(language,
+                            "Press " UI_YOU("e") " or " UI_YOU(
+                                "a") " to change B. Faults affect both variants.",
+                            UI_YOU("e") "나 " UI_YOU(
+                                "a") "로 B를 바꿔 보세요. 장애 주입은 A와 B에 함께 적용됩니다.")));
     else
         live_caption(
-            canvas, body, describe_differences(frame, ui_min(body->columns, PAGE_TEXT_COLUMNS)),
-            tr(language,
-               "Faults affect both A and B. To break only B, press " UI_YOU("Shift-B") " first.",
-               "장애 키는 A와 B 모두에 적용됩니다. B에만 주입하려면 먼저 " UI_YOU(
-                   "Shift-B") "를 누르세요."));
+            canvas, body, describe_differences(frame, columns),
+            explain_failures(frame, columns,
+                             tr(language,
+                                "Faults affect both A and B. To break only B, press " UI_YOU(
+                                    "Shift-B") " first.",
+                                "장애 키는 A와 B 모두에 적용됩니다. B에만 주입하려면 먼저 " UI_YOU(
+                                    "Shift-B") "를 누르세요.")));
 }
 
 /* Shows the first watched metric of every variant, in two columns. */
@@ -118,22 +130,19 @@ static void other_variants_draw(struct frame_context *frame, struct canvas *canv
          i-- > 0 && shown < MAX_OTHER_VARIANTS;) {
         if (i == frame->variants[0] || i == frame->variants[1])
             continue;
-        const int64_t *values = model->twins.looks[i].status.values;
         const char *name = session_variant(model->session, i)->name;
+        const char *hint =
+            frame_context_print(frame,
+                                tr(model->language, "To compare it: " UI_CODE(":twins %s %s"),
+                                   "비교하려면 " UI_CODE(":twins %s %s")),
+                                session_variant(model->session, frame->variants[0])->name, name);
+        const int columns = body->columns - ui_width(name) - ui_width(": . ") - ui_width(hint);
+        const char *summary = session_hides(model->session)
+                                  ? UI_HIDDEN
+                                  : format_impact(frame, comparison_get_impact(model, i), columns);
         struct rect row = live_take_last_rows(body, 1);
-        ui_text_ellipsis(
-            canvas, row.row, row.column, row.column + row.columns, STYLE_MUTED,
-            frame_context_print(
-                frame,
-                tr(model->language,
-                   UI_TEXT("%s") ": %s lost, %s failed. To compare it: " UI_CODE(":twins %s %s"),
-                   UI_TEXT("%s") ": 유실 %s건, 실패 %s건. 비교하려면 " UI_CODE(":twins %s %s")),
-                name,
-                frame_context_count(frame, status_is_wrong(&model->twins.looks[i].status)
-                                               ? 0
-                                               : values[STATUS_LOST]),
-                frame_context_count(frame, values[STATUS_FAILURES]),
-                session_variant(model->session, frame->variants[0])->name, name));
+        ui_text_ellipsis(canvas, row.row, row.column, row.column + row.columns, STYLE_MUTED,
+                         frame_context_print(frame, UI_TEXT("%s") ": %s. %s", name, summary, hint));
         shown++;
     }
 }
@@ -184,13 +193,16 @@ static void draw_phone_comparison(struct frame_context *frame, struct canvas *ca
 {
     const struct model *model = frame->model;
     const struct map_options options = {.selected = model->selected, .side = 1};
+    const int columns = 2 * body.columns - PHONE_WRAP_COLUMNS;
     const char *headline =
         tr(model->language, "A and B are still identical.", "A와 B는 아직 같습니다.");
     if (model->twins.changes[0] || model->twins.changes[1])
-        headline = describe_differences(frame, 2 * body.columns);
+        headline = describe_differences(frame, columns);
     live_caption(canvas, &body, headline,
-                 tr(model->language, "Edits change only B, and faults affect both variants.",
-                    "편집은 B에만, 장애는 A와 B 모두에 적용됩니다."));
+                 explain_failures(frame, columns,
+                                  tr(model->language,
+                                     "Edits change only B, and faults affect both variants.",
+                                     "편집은 B에만, 장애는 A와 B 모두에 적용됩니다.")));
 
     char label[LINE_BYTES];
     twins_label_add(&TEXT(label), model, options.side);

@@ -2,7 +2,7 @@
 #include "lab/modes/sandbox/fault_report.h"
 
 #include "lab/app/numbers/fault_results.h"
-#include "lab/app/view/fact_text.h"
+#include "lab/app/view/caption.h"
 #include "lab/app/view/live_panel.h"
 #include "lab/app/view/page.h"
 #include "sim/engine/trace.h"
@@ -33,89 +33,36 @@ static const char *name_fault_period(struct frame_context *frame, const struct f
     return tr(language, "Since the fault", "장애 이후");
 }
 
-static bool is_downtime_hidden(const struct frame_context *frame)
+const char *format_impact(struct frame_context *frame, struct impact impact, int columns)
 {
-    const struct look *snapshot = frame->looks[0];
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++)
-        if (part_is_user(component) && metric_is_hidden(snapshot, component, "dark"))
-            return true;
-    return snapshot->status.hidden[STATUS_FAILURES] || snapshot->status.hidden[STATUS_THROUGHPUT] ||
-           session_hidden(frame->model->session, "world.dark");
+    uint64_t *const figures[IMPACT_FIGURES] = {[IMPACT_LOST] = &impact.lost,
+                                               [IMPACT_FAILED] = &impact.failed,
+                                               [IMPACT_LOGGED_OUT] = &impact.logged_out,
+                                               [IMPACT_SLOW] = &impact.slow,
+                                               [IMPACT_WRONG] = &impact.wrong,
+                                               [IMPACT_DOWNTIME] = &impact.downtime_ns};
+    for (;;) {
+        char line[LINE_BYTES];
+        impact_append_line(&TEXT(line), &impact, frame->model->language);
+
+        enum impact_figure least = 0;
+        int count = 0;
+        for (enum impact_figure figure = 0; figure < IMPACT_FIGURES; figure++)
+            if (*figures[figure] && (count++ == 0 || impact_figure_harm(&impact, figure) <
+                                                         impact_figure_harm(&impact, least)))
+                least = figure;
+        if (count <= 1 || ui_width(line) <= columns)
+            return frame_context_print(frame, "%s", line);
+        *figures[least] = 0;
+    }
 }
 
-/* The downtime leaves out the time in which only some users or requests are affected. */
-static bool exceeds_downtime(const struct fault_result *result, int64_t affected_ns)
+/* Requests that still wait have not failed yet, so "no impact" would be premature. */
+static bool is_outcome_open(const struct look *snapshot, const struct impact *impact)
 {
-    return affected_ns > result->downtime_ns + 2 * (int64_t)SECOND_NS;
-}
-
-/* Returns NULL if the figure is hidden or would mislead. It leaves out a stopped client's time. */
-static const char *format_downtime_clause(struct frame_context *frame,
-                                          const struct fault_result *result,
-                                          const struct fault_result *previous)
-{
-    enum language language = frame->model->language;
-    const struct part *client = caption_find_affected_client(frame->looks[0]);
-    if (is_downtime_hidden(frame) || result->unsent > 0 || result->was_down)
-        return NULL;
-    if (result->max_offline > 1 && exceeds_downtime(result, result->offline_ns))
-        return frame_context_print(
-            frame, tr(language, "up to %s users offline, for %s", "최대 %s명이 %s 동안 접속 불가"),
-            frame_context_count(frame, result->max_offline),
-            fact_text_format_downtime(frame, result->offline_ns));
-    if (!result->max_offline && exceeds_downtime(result, result->failing_ns))
-        return frame_context_print(frame,
-                                   tr(language, "requests failed for %s", "%s 동안 요청 실패"),
-                                   fact_text_format_downtime(frame, result->failing_ns));
-    if (exceeds_downtime(result, result->unconfirmed_ns))
-        return frame_context_print(frame,
-                                   tr(language, "messages did not reach the broker for %s",
-                                      "%s 동안 브로커에 메시지 미도착"),
-                                   fact_text_format_downtime(frame, result->unconfirmed_ns));
-    if (client && !frame->looks[0]->status.is_down &&
-        (client->facts.service >= SERVICE_STALLED ||
-         2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns))
-        return NULL;
-    if (result->downtime_ns == 0 && (result->failed || result->lost || result->max_offline ||
-                                     result->has_stalled || result->unconfirmed_ns))
-        return NULL;
-
-    const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),
-                                             fact_text_format_downtime(frame, result->downtime_ns));
-    if (!previous || previous->unsent > 0 || exceeds_downtime(previous, previous->failing_ns) ||
-        exceeds_downtime(previous, previous->offline_ns))
-        return clause;
-    return frame_context_print(frame, tr(language, "%s (previous: %s)", "%s(이전: %s)"), clause,
-                               fact_text_format_downtime(frame, previous->downtime_ns));
-}
-
-static bool can_compare_losses(const struct system_status *status,
-                               const struct fault_result results[2])
-{
-    return !status->hidden[STATUS_LOST] && !status_is_wrong(status) &&
-           (results[0].lost || results[1].lost) &&
-           (results[0].lost_unit == results[1].lost_unit || !results[1].lost);
-}
-
-/* Compares the losses of two faults, or else their failures. Returns NULL if there are neither. */
-static const char *format_harm_clause(struct frame_context *frame,
-                                      const struct fault_result results[2])
-{
-    const struct system_status *status = &frame->looks[0]->status;
-    enum language language = frame->model->language;
-    const char *loss_format = tr(language, "%s lost (previous: %s)", "유실 %s건(이전: %s건)");
-    if (results[0].lost_unit == STATUS_DELIVERIES)
-        loss_format = tr(language, "%s missed (previous: %s)", "누락 %s건(이전: %s건)");
-    if (can_compare_losses(status, results))
-        return frame_context_print(frame, loss_format, frame_context_count(frame, results[0].lost),
-                                   frame_context_count(frame, results[1].lost));
-    if (status->hidden[STATUS_FAILURES] || (!results[0].failed && !results[1].failed))
-        return NULL;
-    return frame_context_print(frame,
-                               tr(language, "%s failed (previous: %s)", "실패 %s건(이전: %s건)"),
-                               frame_context_count(frame, results[0].failed),
-                               frame_context_count(frame, results[1].failed));
+    return impact_is_zero(impact) &&
+           (caption_find_affected_client(snapshot) || snapshot->status.requests.dead_broker ||
+            snapshot->status.has_silent_chat);
 }
 
 struct fault_report format_fault_report(struct frame_context *frame, int columns)
@@ -126,24 +73,34 @@ struct fault_report format_fault_report(struct frame_context *frame, int columns
         compute_latest_fault_results(results, frame->looks[0], frame->variants[0], frame->events,
                                      frame->event_count, inherited ? &inherited->fixes : NULL);
     if (count == 0 || !look_user(frame->looks[0]))
-        return (struct fault_report){.lines = {""}};
+        return (struct fault_report){.line = ""};
 
-    /* After a single fault, the cards already show its losses and failures. */
-    const char *harm = count > 1 ? format_harm_clause(frame, results) : NULL;
-    const char *downtime = format_downtime_clause(frame, results, count > 1 ? &results[1] : NULL);
-    if ((!harm && !downtime) ||
-        results[0].has_other_change) /* The row stays, so that the diagram does not jump. */
-        return (struct fault_report){.lines = {""}, .exists = true};
+    /* The row stays even while it is empty, so that the diagram does not jump. */
+    struct fault_report report = {"", .exists = true,
+                                  .covers_loss = frame->split && frame->split->lost};
+    if (results[0].has_other_change || (count == 1 && results[0].was_down) ||
+        session_hides(frame->model->session) ||
+        is_outcome_open(frame->looks[0], &results[0].impact))
+        return report;
 
     const char *period = name_fault_period(frame, results);
-    const char *line = frame_context_print(frame, "%s: %s.", period, harm ? harm : downtime);
-    if (harm && downtime)
-        line = UI_FIT(columns, frame_context_print(frame, "%s: %s, %s.", period, harm, downtime),
-                      frame_context_print(frame, "%s: %s, %s.", period, harm,
-                                          format_downtime_clause(frame, results, NULL)),
-                      line);
-    return (struct fault_report){{UI_FIT(columns, line)},
-                                 .exists = true,
-                                 .covers_loss =
-                                     harm && can_compare_losses(&frame->looks[0]->status, results)};
+    const int room = columns - ui_width(period) - ui_width(": .");
+    if (count == 1) {
+        report.line = frame_context_print(frame, "%s: %s.", period,
+                                          format_impact(frame, results[0].impact, room));
+        return report;
+    }
+
+    /* The previous fault keeps at least its worst figure, and gets the columns that are left. */
+    const char *label = tr(frame->model->language, " (previous: ", "(이전: ");
+    const int shared = room - ui_width(label) - ui_width(")");
+    const char *latest = format_impact(
+        frame, results[0].impact, shared - ui_width(format_impact(frame, results[1].impact, 0)));
+    const char *previous = format_impact(frame, results[1].impact, shared - ui_width(latest));
+    report.line =
+        UI_FIT(columns, frame_context_print(frame, "%s: %s%s%s).", period, latest, label, previous),
+               frame_context_print(frame, "%s: %s.", period,
+                                   format_impact(frame, results[0].impact, room)));
+    report.covers_loss |= results[0].impact.lost || results[1].impact.lost;
+    return report;
 }

@@ -1,20 +1,20 @@
 /*
- * States what has happened since the latest fault, beside the same figures for the previous one.
+ * States what users have suffered since the latest fault, and after the previous one.
  */
 #ifndef LAB_MODES_SANDBOX_FAULT_REPORT_H
 #define LAB_MODES_SANDBOX_FAULT_REPORT_H
 
 #include "lab/app/view/frame_context.h"
 
-#define FAULT_REPORT_ROWS 1
-
-/* Each line fits in `columns`, may be empty, and is valid for the lifetime of the frame. */
+/* The line fits in `columns`, may be empty, and is valid for the lifetime of the frame. */
 struct fault_report {
-    const char *lines[FAULT_REPORT_ROWS];
+    const char *line;
     bool exists;
     /* The report states the loss, so the caption should omit its running total. */
     bool covers_loss;
 };
 struct fault_report format_fault_report(struct frame_context *frame, int columns);
+/* Words a summary. The least harmful figures are dropped until it fits, but the worst one stays. */
+const char *format_impact(struct frame_context *frame, struct impact impact, int columns);
 
 #endif

@@ -14,6 +14,7 @@
 #define SANDBOX_LIST_ROWS    7 /* A large screen keeps these for its lists and taller plots. */
 #define SANDBOX_BUTTONS      4
 #define SANDBOX_CAPTION_ROWS 2
+#define FAULT_REPORT_ROWS    1
 #define SANDBOX_WRAP_COLUMNS 8 /* A row that wraps between words may leave these unused. */
 
 static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
@@ -79,7 +80,7 @@ static int draw_phone_caption(struct frame_context *stage, struct canvas *canvas
 
     live_caption(canvas, &body, caption.headline, caption.detail);
     if (report.exists)
-        ui_paragraph(canvas, below, 0, STYLE_STRONG, report.lines[0]);
+        ui_paragraph(canvas, below, 0, STYLE_STRONG, report.line);
     else
         ui_paragraph(canvas, below, 0, STYLE_MUTED,
                      tr(stage->model->language, "Tap a component to break or edit it.",
@@ -116,8 +117,7 @@ static int caption_draw(struct frame_context *stage, struct canvas *canvas, stru
     if (!report.exists)
         return SANDBOX_CAPTION_ROWS;
 
-    for (int i = 0; i < FAULT_REPORT_ROWS; i++)
-        ui_text(canvas, row + i, body.column, 0, i ? STYLE_TEXT : STYLE_STRONG, report.lines[i]);
+    ui_text(canvas, row, body.column, 0, STYLE_STRONG, report.line);
     return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS - is_joined;
 }
 

@@ -208,7 +208,7 @@ static void each_variant_has_its_own_loss_and_cost(void **state)
     type(lab, ":& set cache appendonly=yes");
     press(lab, KEY_CODE_ENTER);
     command(lab, "run 5500ms");
-    assert_shows(lab, "disk writes");
+    assert_shows(lab, "A → B: cache: at risk in a power cut 10,");
     command(lab, "a: power-cut redis-1");
     command(lab, "a: power-on redis-1");
     command(lab, "run 1s");
@@ -230,12 +230,11 @@ static void the_price_is_that_of_every_client(void **state)
     command(lab, "b: machine redis-8");
     command(lab, "run 1s");
     resize(lab, 60, 200);
-    assert_shows(lab, "refused 0 → 100 (batch)");
-    assert_shows(lab, "success rate 100");
-    assert_shows(lab, "hosts 3 → 4");
+    assert_shows(lab, "failed 0 → 100");
+    assert_shows(lab, "monthly cost $48 → $72");
     command(lab, "b: power-cut redis-9");
     command(lab, "run 10s");
-    assert_shows(lab, "timed out 0 → ");
+    assert_shows(lab, "failed 0 → 1,");
     close_lab(lab);
 }
 
@@ -249,7 +248,7 @@ static void three_variants_two_on_the_screen(void **state)
     command(lab, "variant strict set cache appendonly=yes appendfsync=always");
     assert_shows(lab, "A plain");
     assert_shows(lab, "B log");
-    assert_shows(lab, "strict: 0 lost, 0 failed");
+    assert_shows(lab, "strict: no impact on users.");
     assert_shows(lab, "twins plain strict");
     command(lab, "run 2s");
     command(lab, "twins log strict");

@@ -182,7 +182,7 @@ static void a_note_has_the_numbers_and_gives_nothing_away(void **state)
     open_sandbox(lab);
     submit_words(lab, "Naside");
     assert_int_equal(progress_notes(progress, NOW, "", notes, 4), 1);
-    assert_contains(notes[0].words, "aside (00:00.0; lost 0");
+    assert_contains(notes[0].words, "aside (00:00.0; no impact on users; latency p99");
     kill_lab(lab);
     place_remove(&place);
 }

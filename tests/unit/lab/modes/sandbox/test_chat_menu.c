@@ -303,7 +303,8 @@ static void stranded_users_are_not_summed_up_as_no_downtime(void **state)
     run_command(lab, "run 5s");
     run_command(lab, "power-cut app-2");
     run_command(lab, "run 60s");
-    assert_shows(lab, "up to 100 users offline");
+    assert_shows(lab, " failed, ");
+    assert_hides(lab, "no impact");
     assert_hides(lab, "downtime");
 
     run_command(lab, "isolate ops-1");

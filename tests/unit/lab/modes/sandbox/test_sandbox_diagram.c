@@ -167,7 +167,7 @@ static void the_largest_system_leaves_a_blank_row_at_80x24(void **state)
         type(lab, "!");
         run_command(lab, "power-cut", "redis-1");
         run_command(lab, "run", "30s");
-        assert_shows(lab, tr(language, "downtime about", "중단 시간 약"));
+        assert_shows(lab, tr(language, " s of downtime", ", 중단 "));
         assert_hides(lab, tr(language, "capacity used", "사용률"));
         assert_true(canvas_is_blank(&lab->canvas, page_find(lab, " f  ").row - 1, 0));
         close_lab(lab);

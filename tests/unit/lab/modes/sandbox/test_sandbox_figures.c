@@ -52,25 +52,24 @@ static void each_fault_has_its_own_result(void **state)
     struct fault_result results[2];
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 4s;start cache;run 1s");
-    assert_shows(lab, "Since kill -9: downtime about ");
+    assert_shows(lab, "Since kill -9: 301 lost, ");
     run_commands(lab, "run 6s");
     int64_t first_failed = lab->model.look.status.values[STATUS_FAILURES];
     int64_t keys = look_number(&lab->model.look, look_part(&lab->model.look, "cache"), "keys");
     run_commands(lab, "power-cut r1;run 2s;power-on r1;run 20s");
     assert_int_equal(collect_fault_results(lab, results), 2);
-    assert_int_equal(results[0].lost, keys);
-    assert_int_equal(results[1].failed, first_failed);
-    assert_int_equal(results[0].failed,
+    assert_int_equal(results[0].impact.lost, keys);
+    assert_int_equal(results[1].impact.failed, first_failed);
+    assert_int_equal(results[0].impact.failed,
                      lab->model.look.status.values[STATUS_FAILURES] - first_failed);
-    assert_int_equal(results[0].downtime_ns + results[1].downtime_ns,
+    assert_int_equal(results[0].impact.downtime_ns + results[1].impact.downtime_ns,
                      lab->model.look.status.downtime_ns);
-    assert_shows(lab, " lost (previous: 301)");
-    assert_shows(lab, " s (previous: about 4 s).");
+    assert_shows(lab, " of downtime (previous: 301 lost, ");
     assert_hides(lab, "were lost");
     for (enum language language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, language);
         page_resize(lab, 80, 24);
-        assert_shows(lab, tr(language, "(previous: 301)", "(이전: 301건)"));
+        assert_shows(lab, tr(language, "(previous: 301 lost", "(이전: 유실 301건"));
         page_assert_nothing_cut(lab);
     }
     close_lab(lab);
@@ -81,16 +80,16 @@ static void a_result_follows_rewind_and_undo(void **state)
     (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;run 8s;power-cut r1;run 2s");
-    assert_shows(lab, "(previous: 301)");
+    assert_shows(lab, "(previous: 301 lost");
     run_commands(lab, "rewind 2s");
     assert_hides(lab, "Since ");
     run_commands(lab, "rewind 10s");
-    assert_shows(lab, "Since kill -9: downtime about ");
+    assert_shows(lab, "Since kill -9: 301 lost, ");
     run_commands(lab, "run 4s");
     assert_shows(lab, "Since the power cut: ");
     type(lab, "u");
     assert_shows(lab, "Rewound to 12.0 s");
-    assert_shows(lab, "Since kill -9: downtime about ");
+    assert_shows(lab, "Since kill -9: 301 lost, ");
     assert_shows(lab, "Latency p99");
     close_lab(lab);
 }
@@ -100,9 +99,9 @@ static void faults_share_a_result_only_while_clients_are_affected(void **state)
     (void)state;
     struct lab *lab = open_script(TWO_SERVERS);
     run_commands(lab, "run 3s;kill one;run 20s");
-    assert_shows(lab, "Since kill -9: downtime 0 s.");
+    assert_shows(lab, "Since kill -9: no impact on users.");
     run_commands(lab, "kill two;run 3s");
-    assert_shows(lab, "downtime about 3 s (previous: 0 s).");
+    assert_shows(lab, "3 s of downtime (previous: no impact on users).");
     run_commands(lab, "kill lb;run 3s");
     assert_shows(lab, "Over the last 2 faults: ");
     run_commands(lab, "start one;start two;start lb;run 30s");
@@ -118,11 +117,11 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
         open_script(ORDERS "machine r2\nadd store copy on r2 replicaof=cache save=\"\" "
                            "repl-diskless-sync-delay=0\n");
     run_commands(lab, "run 3s;cut r1 r2;run 70s");
-    assert_shows(lab, "Since the partition: downtime 0 s.");
+    assert_shows(lab, "Since the partition: no impact on users.");
     run_commands(lab, "tell copy REPLICAOF NO ONE;heal all;set cache replicaof=copy;run 20s");
     assert_int_equal(collect_fault_results(lab, results), 1);
-    assert_true(results[0].lost >= 6990);
-    assert_int_equal(results[0].lost, lab->model.look.status.values[STATUS_LOST]);
+    assert_true(results[0].impact.lost >= 6990);
+    assert_int_equal(results[0].impact.lost, lab->model.look.status.values[STATUS_LOST]);
     close_lab(lab);
 }
 
@@ -138,7 +137,7 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          "downtime"},
         {"chat",
          "power-cut edge-1;run 9s",
-         {"The load balancer has no power.", "downtime about 9 s", " 0 connected"},
+         {"The load balancer has no power.", "9 s of downtime", " 0 connected"},
          "200 connected"},
         {"chat",
          "machine m;add mysql db on m;add client batch on users-1 to=db op=insert "
@@ -148,7 +147,7 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          " 0/s now"},
         {"db-failover",
          "power-cut mysql-1;run 5s",
-         {"MySQL has no power.", "No replica has been promoted yet.", "downtime about 5 s"},
+         {"MySQL has no power.", "No replica has been promoted yet.", "5 s of downtime"},
          "Promote "},
         {"orders-queue",
          "power-cut mq-1;run 5s",
@@ -157,11 +156,11 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
         {"two-web",
          "power-cut app-1;run 7s",
          {"web-1 has no power.", "Most requests are failing.", "Failed requests"},
-         "downtime"},
+         "no impact"},
         {"two-web",
          "power-cut app-1;run 30s",
-         {"Requests are succeeding.", "requests failed for about 10 s", "out of rotation"},
-         "downtime"},
+         {"Requests are succeeding.", " slow, 0.", "out of rotation"},
+         "no impact"},
         {"orders-queue",
          "pause mq;run 9s",
          {"RabbitMQ is frozen.", "No message arrives", "cannot reach RabbitMQ"},
@@ -176,12 +175,12 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          "saturated"},
         {"orders-queue",
          "pause mq;run 9s;resume mq;run 20s",
-         {"Requests are succeeding.", "did not reach the broker for about 9 s", "processed"},
+         {"Requests are succeeding.", "Since the freeze: no impact on users.", "processed"},
          "downtime"},
         {"one-web",
          "machine m;add rabbitmq mq on m;set web publish=mq;run 2s;power-cut m;run 5s",
          {"RabbitMQ has no power.", "their messages do not reach the broker.",
-          "did not reach the broker for about 5 s"},
+          "Since the power cut: 1,0"},
          "downtime"},
         {"redis-sentinel",
          "run 12s;power-cut redis-1;run 20s",
@@ -294,7 +293,7 @@ static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;set cache save=\"1 1\";run 200s");
     assert_int_equal(lab->model.news_count, NEWS_KEPT);
-    assert_shows(lab, "Since kill -9: downtime about ");
+    assert_shows(lab, "Since kill -9: 301 lost, ");
     assert_shows(lab, "cache: snapshot saved (");
     assert_shows(lab, "▼ kill -9 at 3 s");
     close_lab(lab);

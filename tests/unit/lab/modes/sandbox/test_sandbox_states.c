@@ -342,42 +342,39 @@ static void check_cards(struct frame_context *frame)
     }
 }
 
-/* The screen counts in samples of half a second, which lengthens each period by up to a second. */
-static void check_failing_time(struct frame_context *frame, const char *line)
+/* The result starts at the last sample before the fault, which is up to half a second earlier. */
+static void check_failures(const struct impact *impact)
 {
-    const struct model *model = &trial.lab->model;
-    struct fault_result results[2];
-    int64_t min_ns = 0, max_ns = 0;
-    compute_latest_fault_results(results, &model->look, 0, model->news, model->news_count, NULL);
-
-    for (int tick = trial.fault_tick + 1; tick <= trial.tick; tick++) {
-        bool has_failed = false, is_near_failure = false;
-        const int first = ui_max(1, tick - SECOND_TICKS / 2 - 1);
-        const int last = ui_min(trial.tick, tick + SECOND_TICKS / 2);
-        for (uint32_t id = 0; id < MAX_COMPONENTS; id++) {
-            has_failed |= trial.totals[tick][id].failed > trial.totals[tick - 1][id].failed;
-            is_near_failure |= trial.totals[last][id].failed > trial.totals[first][id].failed;
-        }
-        min_ns += has_failed * (int64_t)TICK_NS;
-        max_ns += is_near_failure * (int64_t)TICK_NS;
+    int64_t min = 0, max = 0;
+    for (uint32_t id = 0; id < MAX_COMPONENTS; id++) {
+        const int64_t failed = (int64_t)trial.totals[trial.tick][id].failed;
+        min += failed - (int64_t)trial.totals[trial.fault_tick][id].failed;
+        max += failed - (int64_t)trial.totals[trial.fault_tick - SECOND_TICKS / 2 - 1][id].failed;
     }
-
-    const int64_t failing_ns = results[0].failing_ns;
-    require(strstr(line, fact_text_format_downtime(frame, failing_ns)), "the time is printed");
-    require(min_ns - (int64_t)SECOND_NS <= failing_ns && failing_ns <= max_ns + (int64_t)SECOND_NS,
-            "requests failed for the stated time");
+    require(min <= (int64_t)impact->failed && (int64_t)impact->failed <= max,
+            "the result counts the failed requests");
 }
 
 static void check_downtime(struct frame_context *frame)
 {
+    const struct model *model = &trial.lab->model;
     const int64_t downtime_ns = frame->looks[0]->status.downtime_ns - trial.earlier_downtime_ns;
-    const char *line = format_fault_report(frame, TEXT_COLUMNS).lines[0];
-    if (strstr(line, "requests failed for"))
-        check_failing_time(frame, line);
-    if (!strstr(line, "downtime"))
+    const char *line = format_fault_report(frame, TEXT_COLUMNS).line;
+    struct fault_result results[2];
+    if (!*line)
         return;
 
-    require(strstr(line, fact_text_format_downtime(frame, downtime_ns)), "the downtime is printed");
+    const int count = compute_latest_fault_results(results, &model->look, 0, model->news,
+                                                   model->news_count, NULL);
+    if (count == 1 && !model->look.crowd.client && !model->look.status.requests.unsent)
+        check_failures(&results[0].impact);
+    if (count > 1 || !strstr(line, "downtime"))
+        return;
+
+    char printed[40];
+    impact_append_value(&TEXT(printed), &(struct impact){.downtime_ns = (uint64_t)downtime_ns},
+                        IMPACT_DOWNTIME, LANGUAGE_EN);
+    require(strstr(line, printed), "the downtime is printed");
     require(downtime_ns <=
                 count_silence_ns(false, 1, 2) + count_silence_ns(true, 1, 2) + (int64_t)SECOND_NS,
             "downtime needs silence");
