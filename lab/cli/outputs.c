@@ -4,6 +4,7 @@
 #include "lab/output/export/disk_files.h"
 #include "lab/base/files/export_folder.h"
 #include "lab/base/files/output_file.h"
+#include "lab/session/share/values.h"
 
 /* Commits the file, or discards it if the run did not complete. */
 static bool finish_file(struct output_file *file, bool completed, struct error *error)
@@ -85,7 +86,7 @@ static bool share_end(struct outputs *outputs, struct session *session, bool com
     struct output_backup backup = {0};
     if (!completed)
         return finish_file(file, false, error);
-    bool is_written = session_share_output(session, file, outputs->no_values, &backup, error);
+    bool is_written = session_share_output(session, file, !outputs->keeps_values, &backup, error);
     if (backup.path[0]) {
         char notice[2 * FILE_SYSTEM_PATH_BYTES] = "";
         output_backup_append_notice(&TEXT(notice), &backup, outputs->language);
@@ -103,7 +104,8 @@ static void files_begin(struct outputs *outputs)
 static bool files_end(struct outputs *outputs, struct session *session, bool completed,
                       struct error *error)
 {
-    return !completed || disk_files_write(session, outputs->paths[OUTPUT_files], error);
+    return !completed ||
+           disk_files_write(session, outputs->paths[OUTPUT_files], !outputs->keeps_values, error);
 }
 
 static const struct {
@@ -212,6 +214,14 @@ bool outputs_end(struct outputs *outputs, struct session *session, bool complete
         if (requested && !rows[i].end(outputs, session, completed, ok ? error : &later_error))
             ok = false;
         outputs->files[i] = NULL;
+    }
+
+    char note[400] = "";
+    if (ok && completed && (outputs->paths[OUTPUT_share] || outputs->paths[OUTPUT_files]))
+        session_append_values_note(&TEXT(note), session, !outputs->keeps_values);
+    if (note[0]) {
+        fflush(stdout);
+        fprintf(stderr, "outage: %s\n", note);
     }
     return ok;
 }

@@ -35,7 +35,7 @@ struct outputs {
     struct output_file *files[OUTPUTS];
     const char *input; /* The world file, which must never be overwritten. */
     bool goes_back;    /* The script may rewind. */
-    bool no_values;    /* For --share. */
+    bool keeps_values; /* For --share and --files. */
     struct trace_file trace;
     struct pcap_file pcap;
     struct run_chart *chart;     /* For --svg. */

@@ -244,8 +244,10 @@ static bool option_take(void *user, const struct manual_row *option, const char 
         return form_take(run, FORM_CSV);
     case 'q':
         return form_take(run, FORM_QUIET);
+    case 'k':
     case 'n':
-        return run->outputs.no_values = true;
+        run->outputs.keeps_values = option->letter == 'k';
+        return true;
     default:
         return output_take(run, option->name, value);
     }
@@ -405,7 +407,7 @@ static void say_link(const struct run *run)
     struct link link;
     struct error error;
     if (!run->outputs.paths[OUTPUT_share] || !link_page() ||
-        !session_link(run->session, run->outputs.no_values, &link, &error))
+        !session_link(run->session, !run->outputs.keeps_values, &link, &error))
         return;
     if (link.url[0])
         fprintf(run->form == FORM_TEXT ? stdout : stderr, "%s\n", link.url);

@@ -43,9 +43,9 @@ const char *link_page(void);
 
 struct link {
     char url[LINK_MAX_CHARS + 1]; /* Empty if the run does not fit into a link. */
-    char words[400]; /* Why there is no URL; otherwise a note on the app data it contains, or "". */
+    char words[400];              /* Why there is no URL, or "". */
 };
-/* Appends the run's lines as a link holds them, which is without comments. */
+/* Appends the run's lines as a link holds them, which is without comments or an app's data. */
 bool session_append_link_lines(struct text *to, struct session *session);
 /* Creates the link for a session. A page must be configured. Returns false and sets the error if
  * the run cannot be shared at all. */

@@ -13,6 +13,7 @@
 #include "lab/session/language/script.h"
 #include "lab/session/link.h"
 #include "lab/app/messenger/share_text.h"
+#include "lab/session/share/values.h"
 #include "lab/tui/term/host.h"
 
 bool linked_run_open(struct model *model, const struct address *address)
@@ -120,10 +121,13 @@ static void copy_command(struct model *model)
         shared && link_check(script.at) == LINK_VALID ? link_pack(script.at, script.used) : NULL;
     if (packed && strlen(packed) + sizeof "run=" <= sizeof address) {
         text_printf(&TEXT(address), "run=%s", packed);
-        share_text_link(model,
-                        tr(model->language, "This command replays your run up to the current time.",
-                           "이 명령으로 현재 시점까지의 실행 과정을 재현할 수 있습니다."),
-                        address);
+        char sentences[600];
+        struct text text = TEXT_CLEARED(sentences);
+        session_append_values_note(&text, model->session, true);
+        text_add(&text, text.used > 0 ? " " : "");
+        text_add(&text, tr(model->language, "This command replays your run up to the current time.",
+                           "이 명령으로 현재 시점까지의 실행 과정을 재현할 수 있습니다."));
+        share_text_link(model, sentences, address);
     } else {
         model_tell(model, "%s",
                    tr(model->language,

@@ -6,6 +6,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/export_folder.h"
+#include "lab/session/share/values.h"
 #include "lab/tui/term/wall_clock.h"
 #include "sim/redis/journal/journal.h"
 #include "sim/redis/real_files.h"
@@ -121,25 +122,33 @@ static bool all_files_write(struct disk_files *files, struct error *error)
            error_set(error, ERROR_NO_STORE_FILES, 0, first_redis_name(session));
 }
 
-bool disk_files_write(struct session *session, const char *folder, struct error *error)
+bool disk_files_write(struct session *session, const char *folder, bool no_values,
+                      struct error *error)
 {
-    struct disk_files files = {.session = session};
     for (uint32_t i = 0; i < session->variant_count; i++)
         if (journal_range_keys(session->variants[i].world) != 0)
             return error_set(error, ERROR_STORE_COUNTED_EXPORT, 0, NULL);
-    return folder_open(&files.folder, folder, error) &&
-           folder_close(&files.folder, all_files_write(&files, error), error);
+
+    struct disk_files files = {.session = session_for_export(session, no_values, error)};
+    const bool written = files.session && folder_open(&files.folder, folder, error) &&
+                         folder_close(&files.folder, all_files_write(&files, error), error);
+    if (files.session != session)
+        session_close(files.session);
+    return written;
 }
 
 bool act_files(struct session *session, struct call *call)
 {
-    if (!need_count(call->command, 2, 2, lab_command_find("files")->usage, call->error))
+    const bool no_values = strcmp(command_word(call->command, 2), "keep-values") != 0;
+    if (!need_count(call->command, 2, 3u - no_values, lab_command_find("files")->usage,
+                    call->error))
         return false;
-    if (!disk_files_write(session, command_word(call->command, 1), call->error))
+    if (!disk_files_write(session, command_word(call->command, 1), no_values, call->error))
         return false;
     static const struct words success_message = {
         {"Exported the files to %s. Its README.txt explains how to read them.",
          "파일을 %s 폴더로 내보냈습니다. 읽는 방법은 README.txt를 참고하세요."}};
     session_say_written(session, call, &success_message);
+    session_say_values_note(session, call, no_values);
     return true;
 }

@@ -10,7 +10,8 @@
 /* Writes FOLDER/NAME/dump.rdb and FOLDER/NAME/appendonlydir/... for each Redis server that has
  * files, or FOLDER/VARIANT/NAME/... if there are variants. Either all files are written or none.
  * Returns false and sets `error` on failure. */
-bool disk_files_write(struct session *session, const char *folder, struct error *error);
+bool disk_files_write(struct session *session, const char *folder, bool no_values,
+                      struct error *error);
 
 bool act_files(struct session *session, struct call *call);
 

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "sim/net/redis_string.h"
 
 #define LINE_BYTES 1000u /* Bytes of words per line, so that lines stay readable. */
@@ -37,18 +38,18 @@ void speeches_open(const struct session *session, struct speeches *input_writer)
                         variant_label(session, (int32_t)i));
 }
 
-void speeches_count(const struct speeches *input_writer, uint64_t *requests, uint64_t *values)
+bool session_has_app_requests(const struct session *session)
 {
-    struct input_log_input input;
-    *requests = *values = 0;
-    for (uint32_t i = 0; i < input_writer->count; i++) {
-        struct input_log_reader reader = input_writer->sources[i].reader;
-        while (reader.number < input_writer->sources[i].input_count &&
-               input_log_next(&reader, &input)) {
-            *requests += input.input.kind == EXTERNAL_APP_SEND;
-            *values += count_data_values(&input.input);
-        }
-    }
+    struct speeches writer;
+    struct input_log_input entry;
+    speeches_open(session, &writer);
+    for (struct input_source *source = writer.sources; source < writer.sources + writer.count;
+         source++)
+        while (source->reader.number < source->input_count &&
+               input_log_next(&source->reader, &entry))
+            if (entry.input.kind == EXTERNAL_APP_SEND)
+                return true;
+    return false;
 }
 
 /* --- Writing lines ---------------------------------------------------------------------------- */
@@ -152,7 +153,12 @@ static void request_write(struct speeches *writer, struct command *command,
                           const struct external_app_input *input)
 {
     struct external_app_input masked = *input;
-    char *masked_buffer = writer->hide ? value_masker_apply(writer->hide, &masked) : NULL;
+    char *masked_buffer = NULL;
+    if (writer->hide) {
+        masked_buffer = memcpy(xmalloc(input->bytes + 1), input->packed_args, input->bytes);
+        mask_request(writer->hide, masked_buffer, input->bytes);
+        masked.packed_args = masked_buffer;
+    }
     bool is_inline = heard_wire_bytes(input->packed_args, input->bytes) != input->wire_bytes;
     append_plain_word(command, is_inline ? "inline" : "says");
     if (is_inline)

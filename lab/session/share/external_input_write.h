@@ -19,13 +19,13 @@ struct input_source {
 struct speeches {
     struct input_source sources[HEARD_MAX];
     uint32_t count;
-    struct values *hide; /* Masks the app's data, or NULL to write the data unchanged. */
+    struct placeholders *hide; /* Masks the app's data, or NULL to write the data unchanged. */
     void (*line)(void *user, const char *words);
     void *user;
 };
 
 void speeches_open(const struct session *session, struct speeches *input_writer);
-void speeches_count(const struct speeches *input_writer, uint64_t *requests, uint64_t *values);
+bool session_has_app_requests(const struct session *session);
 /* Writes the inputs of the named world, or of every world if `name` is NULL, up to input number
  * `until`. */
 void speeches_write(struct speeches *input_writer, const char *name, uint64_t until);

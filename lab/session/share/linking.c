@@ -4,8 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/session/link.h"
 #include "lab/session/session_state.h"
+#include "lab/session/share/values.h"
 #include "lab/tui/term/host.h"
 #include "sim/engine/need.h"
 
@@ -28,11 +30,6 @@ bool link_is_page_local(void)
 
 /* --- Building the link ------------------------------------------------------------------------ */
 
-struct lines {
-    struct text text;
-    struct link *link;
-};
-
 /* Returns the length of a line without its comment. A `#` inside quotes does not start a
  * comment. */
 static size_t length_without_comment(const char *line)
@@ -53,16 +50,13 @@ static size_t length_without_comment(const char *line)
 
 static void collect_link_line(void *user, const char *line)
 {
-    struct lines *lines = user;
-    const char *contents = strncmp(line, "made-with ", 10) == 0 ? strstr(line, "# ") : NULL;
-    if (contents)
-        snprintf(lines->link->words, sizeof lines->link->words, "%s", contents + 2);
-    if (lines->text.cut)
+    struct text *lines = user;
+    if (lines->cut)
         return;
     line += strncmp(line, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
     size_t bytes = length_without_comment(line);
-    text_add_bytes(&lines->text, line, bytes);
-    text_add(&lines->text, bytes ? "\n" : "");
+    text_add_bytes(lines, line, bytes);
+    text_add(lines, bytes ? "\n" : "");
 }
 
 /* Appends the title comment, which is the only comment that is displayed and therefore the only
@@ -121,28 +115,27 @@ static void link_make(const struct session *session, const struct text *lines, s
     report_link_too_long(session, link, (size_t)characters);
 }
 
+static bool append_link_lines(struct text *to, struct session *session, bool hide_values,
+                              struct error *error)
+{
+    title_add(to, session);
+    return session_share_lines(session, hide_values, collect_link_line, to, error);
+}
+
 bool session_append_link_lines(struct text *to, struct session *session)
 {
-    struct link unused = {0};
-    struct lines lines = {.text = *to, .link = &unused};
-    title_add(&lines.text, session);
-    bool shared = session_share(session, collect_link_line, &lines);
-    *to = lines.text;
-    return shared;
+    return append_link_lines(to, session, true, &(struct error){0});
 }
 
 bool session_link(struct session *session, bool hide_values, struct link *link, struct error *error)
 {
-    struct lines lines = {{malloc(LINK_RUN_MAX_BYTES), LINK_RUN_MAX_BYTES, 0, false}, link};
-    if (!lines.text.at)
-        abort();
+    struct text lines = {xmalloc(LINK_RUN_MAX_BYTES), LINK_RUN_MAX_BYTES, 0, false};
     *link = (struct link){0};
-    text_clear(&lines.text);
-    title_add(&lines.text, session);
-    bool shared = session_share_lines(session, hide_values, collect_link_line, &lines, error);
+    text_clear(&lines);
+    bool shared = append_link_lines(&lines, session, hide_values, error);
     if (shared)
-        link_make(session, &lines.text, link);
-    free(lines.text.at);
+        link_make(session, &lines, link);
+    free(lines.at);
     return shared;
 }
 
@@ -166,8 +159,6 @@ static void append_link_message(struct text *to, const struct session *session,
                           "Anyone who opens this link can replay this run and continue from here.",
                           "이 링크를 열면 누구나 실행 과정을 재현하고 이 시점부터 이어서 진행할 수 "
                           "있습니다."));
-    if (link->words[0])
-        TEXT_TEMPLATE(to, tr(session->options.language, " It {0}.", " {0}."), link->words);
     text_printf(to, "%s%s", page ? "" : "\n", page ? "" : link->url);
 }
 
@@ -188,6 +179,8 @@ static bool share_linked(struct session *session, const char *path, bool hide_va
     if (path && !session_share_file(session, path, hide_values, backup, error))
         return false;
     text_clear(&answer);
+    session_append_values_note(&answer, session, hide_values);
+    text_add(&answer, answer.used > 0 ? " " : "");
     if (!link.url[0])
         TEXT_TEMPLATE(&answer, "{0} ", link.words);
     if (path) {
@@ -209,11 +202,12 @@ bool act_share(struct session *session, struct call *call)
 {
     const struct command *command = call->command;
     bool makes_link = link_page() && call->source == SOURCE_TYPED;
-    bool has_path = !makes_link || command->count > 2 ||
-                    (command->count == 2 && strcmp(command_word(command, 1), "no-values") != 0);
-    bool hide_values = strcmp(command_word(command, 1u + has_path), "no-values") == 0;
-    if (has_path &&
-        !need_count(command, 2, 2u + hide_values, "share FILE [no-values]", call->error))
+    const char *last = command_word(command, command->count - 1u);
+    bool hide_values = strcmp(last, "keep-values") != 0;
+    bool has_option = !hide_values || strcmp(last, "no-values") == 0;
+    bool has_path = !makes_link || command->count > 1u + has_option;
+    if (has_path && !need_count(command, 2u + has_option, 2u + has_option,
+                                lab_command_find("share")->usage, call->error))
         return false;
     const char *path = has_path ? command_word(command, 1) : NULL;
     struct output_backup backup = {0};
@@ -222,8 +216,10 @@ bool act_share(struct session *session, struct call *call)
                          : session_share_file(session, path, hide_values, &backup, call->error);
     if (!is_shared)
         return false;
-    if (!makes_link)
+    if (!makes_link) {
         session_say_written(session, call, &run_saved);
+        session_say_values_note(session, call, hide_values);
+    }
     session_say_backup(session, call, &backup);
     return true;
 }

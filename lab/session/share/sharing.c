@@ -132,38 +132,47 @@ static bool counted(const struct session *session, const char *name, uint64_t ev
     return false;
 }
 
-/* What a person should know before the file is given away. */
-static void contents_add(const struct session *session, const struct speeches *speeches,
-                         struct text *text)
+void session_append_values_note(struct text *text, const struct session *session, bool no_values)
 {
-    enum language language = session->options.language;
-    uint64_t requests, values;
-    speeches_count(speeches, &requests, &values);
-    if (requests == 0)
+    const enum language language = session->options.language;
+    if (!session_has_app_requests(session))
         return;
-    text_printf(text,
-                speeches->hide || session->hides_values
-                    ? tr(language, "  # contains %s requests from your app, with %s values masked",
-                         "  # 앱의 요청 %s건이 들어 있습니다. 값 %s개는 같은 길이의 "
-                         "문자열로 마스킹했습니다")
-                    : tr(language,
-                         "  # contains %s requests from your app, including %s unmasked values",
-                         "  # 앱의 요청 %s건과 값 %s개가 원문 그대로 들어 있습니다"),
-                GROUPED(requests), GROUPED(values));
+    if (no_values)
+        text_add(text, tr(language,
+                          "Your app's values and the variable parts of its keys are masked; to "
+                          "keep them, add keep-values (or --keep-values).",
+                          "앱의 값과 키의 가변 부분은 마스킹했으며, 원문을 남기려면 "
+                          "keep-values(또는 --keep-values)를 붙이세요."));
+    else
+        text_add(text, tr(language, "Your app's keys and values are included without masking.",
+                          "앱의 키와 값이 마스킹 없이 들어 있습니다."));
 }
 
-bool session_share(struct session *session, void (*line)(void *user, const char *words), void *user)
+void session_say_values_note(struct session *session, const struct call *call, bool no_values)
+{
+    char note[400] = "";
+    session_append_values_note(&TEXT(note), session, no_values);
+    if (note[0] && call->source == SOURCE_TYPED)
+        session_say(session, -1, note);
+}
+
+/* Masks the apps' requests unless `hide` is NULL. */
+static bool run_write(struct session *session, struct placeholders *hide, line_writer *line,
+                      void *user)
 {
     char words[400];
     struct text text = TEXT(words);
-    struct speeches speeches = {.line = line, .user = user, .hide = session->hiding};
+    struct speeches speeches = {.line = line, .user = user, .hide = hide};
     if (!session->floor && session_build(session) == SESSION_FAILED)
         return false;
     snapshot_here(session);
     speeches_open(session, &speeches);
     text_add(&text, SHARED_RUN_SIGNATURE OUTAGE_VERSION " end ");
     value_add_exact(&text, session_now(session), UNIT_DURATION, NULL);
-    contents_add(session, &speeches, &text);
+    if (session_has_app_requests(session)) {
+        text_add(&text, "  # ");
+        session_append_values_note(&text, session, session->hides_values);
+    }
     line(user, words);
     if (session->seeded)
         seed_write(session, line, user);
@@ -181,6 +190,11 @@ bool session_share(struct session *session, void (*line)(void *user, const char 
     return true;
 }
 
+bool session_share(struct session *session, void (*line)(void *user, const char *words), void *user)
+{
+    return run_write(session, NULL, line, user);
+}
+
 static void line_put(void *user, const char *line)
 {
     fputs(line, user);
@@ -192,11 +206,22 @@ static void line_put(void *user, const char *line)
 struct script {
     char *at;
     size_t used, limit;
+    struct placeholders *placeholders;
+    const struct world *world;
 };
 
 static void line_keep(void *user, const char *line)
 {
     struct script *script = user;
+    char masked[COMMAND_BYTES * 2 + COMMAND_WORDS * 4];
+    struct command command;
+    if (strncmp(line, "heard ", strlen("heard ")) != 0 &&
+        language_split(&command, line, 0, &(struct error){0}) &&
+        mask_tell(script->placeholders, script->world, &command)) {
+        language_join(&TEXT_CLEARED(masked), &command);
+        line = masked;
+    }
+
     size_t bytes = strlen(line);
     if (script->used + bytes + 1 > script->limit) {
         script->limit = (script->used + bytes + 1) * 2;
@@ -207,20 +232,22 @@ static void line_keep(void *user, const char *line)
     script->at[script->used++] = '\n';
 }
 
-/* With other data some answers are others, and so are the digests: the run is gone through with
- * them.  NULL with the error. */
-static struct session *without_values(struct session *session, struct error *error)
+/* Masking changes some replies, and so the digests. The masked run must be simulated to get them.
+ */
+struct session *session_for_export(struct session *session, bool no_values, struct error *error)
 {
-    struct script script = {0};
+    if (!no_values || !session_has_app_requests(session))
+        return session;
+
+    const struct world *world = session->variants[0].world;
+    struct script script = {.placeholders = placeholders_new(world), .world = world};
     struct session_options options = {.language = session->options.language,
                                       .file = session->options.file,
                                       .limits = session->options.limits,
                                       .arena_bytes = session->options.arena_bytes,
                                       .tape_bytes = session->options.tape_bytes};
-    session->hiding = values_open();
-    bool written = session->hiding && session_share(session, line_keep, &script);
-    values_close(session->hiding);
-    session->hiding = NULL;
+    bool written = run_write(session, script.placeholders, line_keep, &script);
+    placeholders_free(script.placeholders);
     struct session *other = written ? session_open(script.at, script.used, &options, error) : NULL;
     free(script.at);
     if (!written)
@@ -236,11 +263,11 @@ static struct session *without_values(struct session *session, struct error *err
 bool session_share_lines(struct session *session, bool no_values, line_writer *line, void *user,
                          struct error *error)
 {
-    struct session *other = no_values ? without_values(session, error) : session;
+    struct session *other = session_for_export(session, no_values, error);
     bool shared = other && session_share(other, line, user);
     if (other && !shared)
         *error = *session_error(other);
-    if (no_values)
+    if (other != session)
         session_close(other);
     return shared;
 }

@@ -1,15 +1,13 @@
-/* Counts or masks the data values in an app's requests. See values.h. */
+/* Decides how each argument of a Redis command is masked. See values.def. */
 #include "lab/session/share/values.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "sim/net/redis_string.h"
+#include "lab/session/share/mask_script.h"
 #include "sim/redis/commands/query.h"
-#include "sim/engine/hash.h"
-
-/* --- Finding the data arguments --------------------------------------------------------------- */
+#include "sim/redis/real_names.h"
 
 static const struct {
     const char *command, *pattern;
@@ -19,200 +17,176 @@ static const struct {
 #undef VALUES
 };
 
-/* An iterator over the data arguments of a request. */
-struct iterator {
-    const char *at, *end;
-    const char *pattern, *next; /* The command's pattern from values.def, and the position in it. */
-};
+/* --- Classifying the arguments ---------------------------------------------------------------- */
 
-static const char *find_argument_pattern(struct string command)
+static const char *argument_pattern(const struct redis_command *command, struct string name,
+                                    uint32_t argc)
 {
+    if (command) {
+        name = string_of(command->name);
+        if (command->flags & COMMAND_HAS_SUBCOMMANDS)
+            return "(d"; /* The subcommand is unknown. */
+        if (command->arity > 0 ? argc != (uint32_t)command->arity
+                               : argc < (uint32_t)-command->arity)
+            return "(d";
+    }
     for (size_t i = 0; i < sizeof command_patterns / sizeof *command_patterns; i++)
-        if (string_is(command, command_patterns[i].command))
+        if (string_is(name, command_patterns[i].command))
             return command_patterns[i].pattern;
-    return command_find(command) ? "" : "(v";
+    return command ? "" : "(d";
 }
 
-static struct iterator iterator_begin(const struct external_app_input *input)
+static bool is_any_of(struct string word, const char *const *words)
 {
-    const struct iterator none = {.pattern = "", .next = ""};
-    struct string command;
-    if (input->kind != EXTERNAL_APP_SEND)
-        return none;
-    struct iterator iterator = {.at = input->packed_args, .end = input->packed_args + input->bytes};
-    if (!string_next(&iterator.at, iterator.end, &command))
-        return none;
-    iterator.pattern = iterator.next = find_argument_pattern(command);
-    return iterator;
+    while (*words && !string_is(word, *words))
+        words++;
+    return *words != NULL;
 }
 
-static bool is_option(struct string word)
+static bool is_leading_option(const struct string *argv, uint32_t i)
 {
-    static const char *const options[] = {"NX", "XX", "GT", "LT", "CH", "INCR"};
-    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-        if (string_is(word, options[i]))
-            return true;
-    return false;
+    static const char *const flags[] = {"NX",   "XX",  "GT",         "LT", "CH",
+                                        "INCR", "GET", "NOMKSTREAM", NULL};
+    static const char *const before_number[] = {"MAXLEN", "MINID", "LIMIT", "IDLE", "EX", "PX",
+                                                "EXAT",   "PXAT",  "=",     "~",    NULL};
+    return is_any_of(argv[i], flags) || is_any_of(argv[i], before_number) ||
+           (i > 2 && is_any_of(argv[i - 1], before_number));
 }
 
-/* Returns the pattern letter that applies to the next argument. */
-static char next_pattern_letter(struct iterator *iterator, struct string word)
+/* The data after these options can look like a number. */
+static bool follows_data_option(const struct string *argv, uint32_t i)
 {
-    if (*iterator->next == 'o' && is_option(word))
-        return 'k';
-    iterator->next += *iterator->next == 'o';
-    if (*iterator->next == '(')
-        iterator->next++;
-    else if (*iterator->next == '\0' && strchr(iterator->pattern, '('))
-        iterator->next = strchr(iterator->pattern, '(') + 1;
-    if (*iterator->next == '\0')
-        return 'k';
-    return *iterator->next++;
+    static const char *const options[] = {"MATCH", "PREFIX", "PATTERN",    "FROMMEMBER", "BY",
+                                          "STORE", "USER",   "FROMLONLAT", "STOREDIST",  NULL};
+    return is_any_of(argv[i - 1], options) || (i > 2 && string_is(argv[i - 2], "FROMLONLAT"));
 }
 
-static bool iterator_next(struct iterator *iterator, struct string *data)
+/* Fills `roles` with the letters of values.def. K is a key, and x a bound of ZRANGEBYLEX. */
+static void classify_arguments(const struct string *argv, uint32_t argc, char *roles)
 {
-    struct string word;
-    while (string_next(&iterator->at, iterator->end, &word)) {
-        char letter = next_pattern_letter(iterator, word);
-        uint32_t skip = letter == 'x';
-        if (letter == 'k' || word.bytes <= skip)
+    const struct redis_command *command = command_resolve(argv, argc);
+    const char *pattern = argument_pattern(command, argv[0], argc), *next = pattern;
+    const uint32_t first = command && strchr(command->name, '|') ? 2 : 1;
+    const bool is_valid = command && strcmp(pattern, "(d") != 0;
+    bool is_lexical = is_valid && strstr(command->name, "LEX");
+    memset(roles, 'n', argc);
+    roles[0] = strlen(argv[0].at) == argv[0].bytes && redis_has_command(argv[0].at) ? 'p' : 'd';
+    for (uint32_t i = first; i < argc; i++) {
+        if (*next == 'o' && is_leading_option(argv, i))
             continue;
-        *data = (struct string){word.at + skip, word.bytes - skip};
-        return true;
+        next += *next == 'o';
+        if (!*next && strchr(pattern, '('))
+            next = strchr(pattern, '(');
+        next += *next == '(';
+        if (*next)
+            roles[i] = *next++;
+        else if (follows_data_option(argv, i))
+            roles[i] = 'd';
+        is_lexical |= roles[i] == 'n' && string_is(argv[i], "BYLEX");
     }
-    return false;
+    for (uint32_t i = 2; i < argc && is_lexical; i++)
+        if (argv[i].at[0] == '(' || argv[i].at[0] == '[')
+            roles[i] = 'x';
+    for (uint32_t i = 0; is_valid && command_key_next(command, argv, argc, &i);)
+        roles[i] = 'K';
 }
 
-uint32_t count_data_values(const struct external_app_input *input)
+/* --- Masking ---------------------------------------------------------------------------------- */
+
+/* Matches numbers, score bounds, stream IDs, addresses, and the types of BITFIELD. */
+static bool is_numeric_syntax(struct string word)
 {
-    struct iterator iterator = iterator_begin(input);
-    struct string data;
-    uint32_t count = 0;
-    while (iterator_next(&iterator, &data))
-        count++;
-    return count;
+    const size_t prefix = word.bytes > 1 && strchr("(#iu", word.at[0]);
+    const size_t digits_end = prefix + strspn(word.at + prefix, "0123456789.:+-*$>=~");
+    const char *rest = word.at + digits_end;
+    if (word.bytes > sizeof "18446744073709551615-18446744073709551615")
+        return false;
+    if (digits_end > prefix && (*rest == 'e' || *rest == 'E'))
+        rest += 1 + strspn(rest + 1, "0123456789+-");
+    return rest == word.at + word.bytes || string_is(string_of(rest), "inf");
 }
 
-/* --- Placeholders ----------------------------------------------------------------------------- */
-
-#define LENGTH_BUCKETS 32u
-
-/* A value that has been seen, identified by two hashes. Its placeholder comes from a counter, so
- * the value cannot be recovered from it. */
-struct seen {
-    uint64_t hashes[2];
-    uint64_t number; /* Sequence number among values of this length, from 1. 0 marks a free slot. */
-};
-
-struct values {
-    struct seen *seen;
-    uint64_t count, capacity; /* The capacity is a power of two. */
-    uint64_t numbers[LENGTH_BUCKETS];
-};
-
-struct values *values_open(void)
+static bool is_redis_setting(struct string word)
 {
-    struct values *value_masker = calloc(1, sizeof *value_masker);
-    if (value_masker)
-        value_masker->seen = calloc(value_masker->capacity = 1024, sizeof *value_masker->seen);
-    if (value_masker && value_masker->seen)
-        return value_masker;
-    free(value_masker);
-    return NULL;
+    return parameter_find(catalog[KIND_STORE], word.at) >= 0 && strlen(word.at) == word.bytes;
 }
 
-void values_close(struct values *value_masker)
+static void mask_argument_as(struct placeholders *table, char role, char *at, uint32_t bytes)
 {
-    if (value_masker)
-        free(value_masker->seen);
-    free(value_masker);
-}
-
-static struct seen *find_seen_value(const struct values *value_masker, const uint64_t hashes[2])
-{
-    uint64_t slot = hashes[0] & (value_masker->capacity - 1);
-    while (value_masker->seen[slot].number != 0 &&
-           memcmp(value_masker->seen[slot].hashes, hashes, sizeof value_masker->seen->hashes) != 0)
-        slot = (slot + 1) & (value_masker->capacity - 1);
-    return &value_masker->seen[slot];
-}
-
-static void grow_seen_table(struct values *value_masker)
-{
-    struct values old = *value_masker;
-    value_masker->capacity *= 2;
-    value_masker->seen = xcalloc(value_masker->capacity, sizeof *value_masker->seen);
-    for (uint64_t i = 0; i < old.capacity; i++)
-        if (old.seen[i].number != 0)
-            *find_seen_value(value_masker, old.seen[i].hashes) = old.seen[i];
-    free(old.seen);
-}
-
-static uint64_t value_sequence_number(struct values *value_masker, struct string data)
-{
-    uint64_t hashes[2] = {hash_add_bytes(HASH_START, data.at, data.bytes), data.bytes};
-    for (uint32_t i = 0; i < data.bytes; i++) {
-        hashes[1] = (hashes[1] + (unsigned char)data.at[i] + 1) * 6364136223846793005u;
-        hashes[1] ^= hashes[1] >> 29;
-    }
-    if (value_masker->count * 2 >= value_masker->capacity)
-        grow_seen_table(value_masker);
-    struct seen *seen = find_seen_value(value_masker, hashes);
-    if (seen->number == 0) {
-        uint32_t length = data.bytes < LENGTH_BUCKETS ? data.bytes : 0;
-        *seen = (struct seen){{hashes[0], hashes[1]}, ++value_masker->numbers[length]};
-        value_masker->count++;
-    }
-    return seen->number;
-}
-
-/* Returns true for a decimal number such as -12.50, whose digits are replaced by other digits. */
-static bool is_number(struct string data)
-{
-    uint32_t digits = 0, points = 0;
-    for (uint32_t i = 0; i < data.bytes; i++) {
-        char c = data.at[i];
-        digits += c >= '0' && c <= '9';
-        points += c == '.';
-        if ((c < '0' || c > '9') && c != '.' && !(c == '-' && i == 0))
-            return false;
-    }
-    return digits > 0 && points < 2;
-}
-
-/* Overwrites the value with its sequence number, right-aligned and written in the letters a-z
- * or, for a number, in digits. */
-static void mask_data_value(struct values *value_masker, struct string data)
-{
-    uint64_t rest = value_sequence_number(value_masker, data) - 1;
-    char *to; /* data.at points into a writable copy. */
-    memcpy(&to, &data.at, sizeof to);
-    bool number = is_number(data);
-    bool is_multi_digit = data.bytes > 1;
-    for (uint32_t i = data.bytes; i-- > 0;) {
-        if (!number) {
-            to[i] = (char)('a' + rest % 26);
-            rest /= 26;
-        } else if (to[i] >= '0' && to[i] <= '9') {
-            bool first = i == 0 || to[i - 1] == '-';
-            to[i] = (char)(first && is_multi_digit ? '1' + rest % 9 : '0' + rest % 10);
-            rest /= first ? 9 : 10;
-        }
+    switch (role) {
+    case 'p':
+        return;
+    case 'K':
+        mask_key(table, at, bytes);
+        return;
+    case 'k':
+        mask_name(table, at, bytes);
+        return;
+    case 'v':
+        mask_value(table, at, bytes);
+        return;
+    case 'x':
+        mask_value(table, at + 1, bytes - 1);
+        return;
+    case 's':
+        mask_script(table, at, bytes);
+        return;
+    case 'h':
+        mask_sha1(table, at, bytes);
+        return;
+    case 'a':
+        mask_script_argument(table, at, bytes);
+        return;
+    default:
+        if (!placeholders_is_keyword(table, at, bytes) &&
+            (role != 'n' || !is_numeric_syntax((struct string){at, bytes})))
+            mask_value(table, at, bytes);
     }
 }
 
-char *value_masker_apply(struct values *value_masker, struct external_app_input *input)
+/* The arguments point into `buffer`. */
+static void mask_arguments(struct placeholders *table, char *buffer, const struct string *argv,
+                           uint32_t argc)
 {
-    if (count_data_values(input) == 0)
-        return NULL;
-    char *copy = malloc(input->bytes);
-    struct string data;
-    if (!copy)
-        abort(); /* Otherwise the data would be shared. */
-    memcpy(copy, input->packed_args, input->bytes);
-    input->packed_args = copy;
-    for (struct iterator iterator = iterator_begin(input); iterator_next(&iterator, &data);)
-        mask_data_value(value_masker, data);
-    return copy;
+    char *roles = xmalloc(argc);
+    classify_arguments(argv, argc, roles);
+    for (uint32_t i = 0; i < argc; i++) {
+        if (roles[i] == 'c' && (is_redis_setting(argv[i]) || is_redis_setting(argv[i - 1])))
+            continue;
+        mask_argument_as(table, roles[i], buffer + (argv[i].at - buffer), argv[i].bytes);
+    }
+    free(roles);
+}
+
+void mask_request(struct placeholders *table, char *packed_args, uint32_t bytes)
+{
+    const uint32_t argc = strings_unpack(packed_args, bytes, NULL, 0);
+    if (argc == 0)
+        return;
+    struct string *argv = xmalloc(argc * sizeof *argv);
+    strings_unpack(packed_args, bytes, argv, argc);
+    mask_arguments(table, packed_args, argv, argc);
+    free(argv);
+}
+
+bool mask_tell(struct placeholders *table, const struct world *world, struct command *line)
+{
+    struct string argv[COMMAND_WORDS];
+    uint32_t argc = 0;
+    unsigned word = 0;
+    while (word < line->count && strcmp(command_word(line, word), "tell") != 0)
+        word++;
+    const uint32_t target = component_find(world, command_word(line, word + 1));
+    /* A component that has been removed may have been a Redis. */
+    if (target != 0 && component_at(world, target)->kind != KIND_STORE)
+        return false;
+
+    /* These are redis-cli's own options: --raw, and -n with a database. */
+    for (word += 2; command_word(line, word)[0] == '-'; word++)
+        word += strcmp(command_word(line, word), "-n") == 0;
+    for (; word < line->count; word++)
+        argv[argc++] = string_of(command_word(line, word));
+    if (argc > 0)
+        mask_arguments(table, line->bytes, argv, argc);
+    return argc > 0;
 }

@@ -217,7 +217,7 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
     char *files = strdup(shell(&place, "ls shared-run-*.lab")), *rest = NULL;
     for (char *file = strtok_r(files, "\n", &rest); file; file = strtok_r(NULL, "\n", &rest)) {
         char line[200];
-        snprintf(line, sizeof line, "run %s --share again.lab", file);
+        snprintf(line, sizeof line, "run %s --share again.lab --keep-values", file);
         outage(&place, line, 0);
         snprintf(line, sizeof line, SAME_RUN "%s", file);
         strcpy(wanted, shell(&place, line));

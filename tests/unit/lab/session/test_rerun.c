@@ -50,7 +50,7 @@ static void a_shared_run_contains_the_apps_input(void **unused)
     advance_to(session, 2 * SECOND_NS);
     share_run(session, &shared);
     assert_non_null(
-        strstr(shared.words, "# contains 2 requests from your app, including 2 unmasked values"));
+        strstr(shared.words, "# Your app's keys and values are included without masking."));
     assert_non_null(strstr(shared.words, "heard 0s 0 serves cache 16379\n"));
     assert_non_null(strstr(shared.words, " 1 opens cache\n"));
     assert_non_null(strstr(shared.words, "SET order:1 tea\n"));
@@ -148,10 +148,10 @@ static void placeholders_replace_the_data(void **unused)
     remove(path);
     assert_null(strstr(text, "alice"));
     assert_null(strstr(text, "5551234"));
-    assert_non_null(strstr(text, "says SET user:7 aaaaa EX 100\n"));
-    assert_non_null(strstr(text, "says HSET cart:7 aaaaa "));
-    assert_non_null(strstr(text, "says HGET cart:7 aaaaa\n"));
-    assert_non_null(strstr(text, "with 7 values masked"));
+    assert_non_null(strstr(text, "says SET user:0 aaaaa EX 100\n"));
+    assert_non_null(strstr(text, "says HSET cart:0 aaaaa "));
+    assert_non_null(strstr(text, "says HGET cart:0 aaaaa\n"));
+    assert_non_null(strstr(text, "variable parts of its keys are masked"));
     session = open_app_session(text, false, 0);
     assert_int_not_equal(session_finish(session, SECOND_NS), SESSION_FAILED);
     assert_true(holds(session, "shop.refused == 0"));

@@ -284,7 +284,7 @@ bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct er
     else if (errno == EEXIST)
         name[0] = 0;
     bool written =
-        session_share_file(oncall->session, name, false, &(struct output_backup){0}, error);
+        session_share_file(oncall->session, name, true, &(struct output_backup){0}, error);
     if (file && !written)
         remove(name);
     return written;
