@@ -77,6 +77,8 @@ uint32_t build(struct world *world, enum kind_id kind_id, uint32_t machine,
         return 0;
     if (kind_id == KIND_CLIENT)
         operation_fit(world, &pairs);
+    if (kind_id == KIND_BALANCER)
+        pairs_select_nginx(world, 0, &pairs);
     const bool is_table = kind_id == KIND_TABLE; /* Its `machine` is a database. */
     uint32_t id =
         component_new(world, kind_id, command_word(command, name), is_table ? 0 : machine);

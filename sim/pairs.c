@@ -337,7 +337,8 @@ static bool running_check(struct world *world, uint32_t id, const struct kind *k
 {
     bool stopped = kind->process && !component_at(world, id)->up;
     for (unsigned i = 0; i < kind->parameter_count && !stopped; i++)
-        if (pairs->given[i] && !kind->parameters[i].running) {
+        if (pairs->given[i] && !kind->parameters[i].running &&
+            !(kind == catalog[KIND_BALANCER] && pairs->preset[i])) { /* See pairs_select_nginx. */
             error_set(error, ERROR_NOT_WHILE_RUNNING, 0, kind->parameters[i].name);
             place_of(kind, command, first, i, error);
             error->byte = 0;

@@ -21,6 +21,9 @@ bool pairs_read(struct world *world, const struct kind *kind, const struct comma
                 unsigned first, struct pairs *pairs, struct error *error);
 /* Adds what the choices among the pairs set besides (struct preset). */
 void pairs_preset(const struct kind *kind, struct pairs *pairs);
+/* Turns a balancer's program=auto into nginx if it gets a setting that only nginx has, and adds
+ * the defaults that follow. `id` is 0 for a new balancer. */
+void pairs_select_nginx(struct world *world, uint32_t id, struct pairs *pairs);
 /* Completes the pairs of a `set`: a replaced choice takes its values with it, `unset` returns to
  * the choice's value, and the user's own values of `outlives_preset` stay. */
 void pairs_update_presets(struct world *world, uint32_t id, struct pairs *pairs);

@@ -101,7 +101,6 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
 
 static void balancer_start(struct world *world, uint32_t id)
 {
-    program_resolve(world, id);
     if (!nginx_files_start(world, id))
         return;
     nginx_load_settings(world, id);
@@ -273,7 +272,7 @@ static void balancer_socket(struct world *world, uint32_t id, uint32_t connectio
 
 static void balancer_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    const bool became_nginx = program_resolve(world, id);
+    const bool became_nginx = parameter == BALANCER_PROGRAM;
     if (parameter == BALANCER_TRACK_SCRIPT)
         standby_track(world, id);
     if (parameter == BALANCER_STANDBY)

@@ -246,9 +246,6 @@ void back_note(struct world *world, uint32_t id, uint32_t back);
 /* --- program.c -------------------------------------------------------------------------------- */
 
 extern const struct preset balancer_presets[];
-/* Turns program=auto into nginx if a setting that only nginx has was given, and applies nginx's
- * defaults to the settings that were not. Returns true if it did. */
-bool program_resolve(struct world *world, uint32_t id);
 
 /* --- backends.c: who is there --------------------------------------------------------------- */
 

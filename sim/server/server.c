@@ -133,10 +133,13 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
         return true;
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+    /* A new stack changes these rows too, but the error must name what the user typed. */
+    const bool is_new_stack = values[SERVER_STACK] != parameter_get(world, id, SERVER_STACK);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const uint16_t typed = is_new_stack ? SERVER_STACK : (uint16_t)rows[i];
         if (values[rows[i]] != parameter_get(world, id, rows[i]))
-            return error_set(error, ERROR_NOT_WHILE_RUNNING, rows[i],
-                             server_parameters[rows[i]].name);
+            return error_set(error, ERROR_NOT_WHILE_RUNNING, typed, server_parameters[typed].name);
+    }
     /* An open WebSocket cannot change its protocol. */
     return speaks_stomp(values[SERVER_STACK], values[SERVER_MODEL]) == v->usual.stomp ||
            error_set(error, ERROR_NOT_WHILE_RUNNING, SERVER_STACK,
