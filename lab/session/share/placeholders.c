@@ -95,11 +95,11 @@ static void add_public_words(struct placeholders *table, enum word_set set, cons
 }
 
 static void add_command_words(struct placeholders *table,
-                              const struct redis_command *(*command_of)(uint32_t i))
+                              const struct redis_command *(*command_by_index)(uint32_t i))
 {
-    for (uint32_t i = 0; command_of(i); i++) {
-        add_public_words(table, SET_KEYWORDS, command_of(i)->name);
-        add_public_words(table, SET_KEYWORDS, command_of(i)->arguments);
+    for (uint32_t i = 0; command_by_index(i); i++) {
+        add_public_words(table, SET_KEYWORDS, command_by_index(i)->name);
+        add_public_words(table, SET_KEYWORDS, command_by_index(i)->arguments);
     }
 }
 
