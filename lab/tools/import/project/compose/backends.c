@@ -5,6 +5,7 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/addresses.h"
+#include "lab/tools/import/project/compose/redis_roles.h"
 #include "lab/tools/import/project/spring/clients.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "sim/engine/ascii.h"
@@ -366,8 +367,10 @@ static void find_spring_backends(struct compose *compose, struct compose_service
     const struct properties *properties = &service->spring->properties;
     /* The database comes first among the calls, and standard keys before the app's own. */
     for (unsigned pass = 0; pass < 3; pass++) {
-        if (pass == 1)
+        if (pass == 1) {
             compose_sentinel_nodes_follow(compose, service);
+            redis_factories_follow(compose, service);
+        }
         for (uint32_t i = 0; i < properties->active_count; i++) {
             const char *key = properties->active[i]->key;
             if (pass == (strncmp(key, "spring", 6) != 0 ? 2 : strstr(key, "datasource") ? 0U : 1U))
@@ -382,7 +385,7 @@ static void find_spring_backends(struct compose *compose, struct compose_service
             !compose_is_unused_library(compose, service, clients[i].feature))
             connect_default_backend(compose, service, &backends[clients[i].backend],
                                     spring_feature(service, clients[i].feature));
-    if (spring_keeps_sessions_in_redis(service))
+    if (spring_keeps_sessions_in_redis(service) || spring_limits_rate_in_redis(service))
         connect_default_backend(compose, service, &backends[REDIS], service->source);
     compose_sources_follow(compose, service);
     note_unsimulated_calls(compose, service);

@@ -22,6 +22,10 @@ int compose_add_external(struct compose *compose, const char *name, enum compose
  * cannot work. Call it after all components are generated. */
 void compose_addresses_check(const struct compose *compose, const struct compose_service *service);
 
+/* Returns the service that really handles the calls: a Sentinel's Redis server, the backend of
+ * an omitted proxy, or the first node of a cluster. Defined in server_calls.c. */
+uint32_t compose_call_target(const struct compose *compose, uint32_t index);
+
 /* --- sentinel_nodes.c --- */
 
 /* Call it before following the app's other settings, because Sentinels override a Redis host. */

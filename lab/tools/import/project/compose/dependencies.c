@@ -379,18 +379,35 @@ static void guess_database(struct compose *compose)
                             compose->services[i].source);
 }
 
+/* Returns true if both services are instances of one gateway. */
+static bool is_same_gateway(const struct compose *compose, const struct compose_service *gateway,
+                            const struct compose_service *other)
+{
+    if (spring_has_sources(gateway) && spring_has_sources(other))
+        return gateway->spring->app.modules[0] == other->spring->app.modules[0];
+    return compose_is_gateway(other) && compose_are_alike(compose, gateway, other);
+}
+
 /* With service discovery or routes in code, a gateway's files name none of its services. */
 static void guess_gateway_targets(struct compose *compose, struct compose_service *gateway)
 {
+    uint32_t kept = 0;
+    bool has_target = false;
     for (uint32_t i = 0; i < gateway->use_count; i++) {
         const struct compose_service *used = &compose->services[gateway->uses[i].service];
-        if (used->type == PART_SERVER && !compose_is_registry(used))
-            return;
+        if (is_same_gateway(compose, gateway, used) && !(gateway->uses[i].flags & USE_ROUTE))
+            continue;
+        gateway->uses[kept++] = gateway->uses[i];
+        has_target |= used->type == PART_SERVER && !compose_is_registry(used);
     }
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].spring && !compose_is_registry(&compose->services[i]) &&
-            !compose->services[i].background)
+    gateway->use_count = kept;
+
+    for (uint32_t i = 0; !has_target && i < compose->service_count; i++) {
+        const struct compose_service *other = &compose->services[i];
+        if (other->spring && !compose_is_registry(other) && !other->background &&
+            !is_same_gateway(compose, gateway, other))
             compose_use_add(compose, gateway, (int)i, USE_GUESSED, gateway->source);
+    }
 }
 
 /* A blue-green deployment serves from one color at a time, unless a proxy names both. */

@@ -2,234 +2,17 @@
  * Generates the servers and workers for the user's own services, including what they call and how.
  */
 #include "lab/tools/import/common/server_defaults.h"
-#include "lab/tools/import/project/compose/backends.h"
-#include "lab/tools/import/project/source/evidence.h"
+#include "lab/tools/import/project/compose/redis_roles.h"
+#include "lab/tools/import/project/compose/server_calls.h"
 #include "lab/tools/import/project/spring/chat.h"
 #include "lab/tools/import/project/spring/clients.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 #include "lab/tools/import/project/spring/redis_startup.h"
 #include "lab/tools/import/project/spring/timeouts.h"
 
-#define MAX_SERVER_CALLS PARAMETER_LIST_MOST
-#define TR(en, ko)       tr(compose->import->language, en, ko)
+#define TR(en, ko) tr(compose->import->language, en, ko)
 
-/* How a service uses one of its dependencies. */
-enum dependency_role {
-    DEPENDENCY_UNUSED,
-    DEPENDENCY_CALL,
-    DEPENDENCY_STARTUP,
-    DEPENDENCY_CACHE,
-    DEPENDENCY_BROKER
-};
-
-struct calls {
-    uint32_t indexes[MAX_SERVER_CALLS], count;
-    int cache, queue, sessions; /* Service indexes, or -1 if there is none. */
-    bool has_database;
-};
-
-/* --- Downstream calls ------------------------------------------------------------------------- */
-
-/* Returns true if a dependency is called only at startup. That applies to a configuration
- * server, and to any other server whose health the service merely waits for, unless it looks
- * like this service's backend. */
-static bool is_startup_dependency(const struct compose_service *service,
-                                  const struct compose_service *dependency, uint32_t use_flags)
-{
-    if (dependency->type != PART_SERVER || service->type != PART_SERVER)
-        return false;
-    if (compose_is_registry(dependency))
-        return true;
-    return (use_flags & USE_HEALTHY) && !compose_is_gateway(service) && !(use_flags & USE_NAMES) &&
-           dependency->use_count == 0 &&
-           !import_has_word(dependency->name, "api|backend|app|web|service") &&
-           !import_has_word(service->name, "frontend|front|ui|nginx|proxy");
-}
-
-/* Without sources, a variable such as SPRING_CACHE_TYPE=redis is taken as enough evidence. */
-static bool is_cache(const struct compose_service *service,
-                     const struct compose_service *dependency, uint32_t use_flags)
-{
-    if (spring_has_sources(service) && dependency->type == PART_STORE)
-        return spring_caches_in_redis(service);
-    bool is_declared = dependency->type == PART_MEMCACHED ||
-                       (dependency->type == PART_STORE && (use_flags & USE_CACHES));
-    for (uint32_t i = 0; dependency->type == PART_STORE && i < service->environment.count; i++) {
-        struct variable *variable = &service->environment.rows[i];
-        if (import_has(variable->name, "CACHE") &&
-            import_has(variable->name, "TYPE|DRIVER|STORE|BACKEND") &&
-            import_has(variable->value, "redis"))
-            is_declared = variable->is_consumed = true;
-    }
-    return is_declared;
-}
-
-/* Returns the service that really handles the calls: a Sentinel's Redis server, the backend of
- * an omitted proxy, or the first node of a cluster. */
-static uint32_t resolve_call_target(const struct compose *compose, uint32_t index)
-{
-    const struct compose_service *dependency = &compose->services[index];
-    uint32_t other = dependency->watched_redis     ? dependency->watched_redis
-                     : dependency->proxied_service ? dependency->proxied_service
-                                                   : dependency->group;
-    return other ? other - 1 : index;
-}
-
-/* Returns true if the service depends on a database but does not call it directly. That applies
- * to the database behind its PgBouncer, to a replica of its database, and to a database other
- * than the one that its URL names. */
-static bool is_bypassed(const struct compose *compose, const struct compose_service *service,
-                        uint32_t index, uint32_t use_flags)
-{
-    const struct compose_service *dependency = &compose->services[index];
-    for (uint32_t i = 0; i < service->use_count; i++) {
-        uint32_t other = resolve_call_target(compose, service->uses[i].service);
-        if (dependency->primary == other + 1 &&
-            (!(use_flags & USE_NAMES) || dependency->type == PART_STORE))
-            return true;
-        if (compose_is_sql(dependency) && !(use_flags & USE_NAMES) &&
-            compose_is_sql(&compose->services[other]) && (service->uses[i].flags & USE_NAMES))
-            return true;
-        if (compose->services[other].pooled_database == index + 1 &&
-            (!(use_flags & USE_NAMES) || (service->uses[i].flags & USE_NAMES)))
-            return true;
-    }
-    return false;
-}
-
-static void report_skipped_call(const struct compose *compose,
-                                const struct compose_service *service,
-                                const struct compose_service *dependency, const char *en,
-                                const char *ko)
-{
-    char name[256];
-    snprintf(name, sizeof name, "%s: %s", service->name, dependency->name);
-    compose_report_skipped(compose, service->line, name, en, ko);
-}
-
-static enum dependency_role dependency_role(const struct compose *compose,
-                                            const struct compose_service *service,
-                                            uint32_t service_index, uint32_t use_flags)
-{
-    const struct compose_service *dependency = &compose->services[service_index];
-    if (dependency->component_count == 0 && dependency->type != PART_BESIDE &&
-        !dependency->is_omitted && dependency->replicas > 0)
-        report_skipped_call(
-            compose, service, dependency,
-            "circular dependency; only the call in the other direction is simulated",
-            "순환 의존입니다. 반대 방향의 호출만 시뮬레이션합니다");
-    if (dependency->component_count == 0 || dependency->type == PART_MONITOR ||
-        dependency->background || dependency->is_worker ||
-        is_bypassed(compose, service, service_index, use_flags))
-        return DEPENDENCY_UNUSED;
-    if (dependency->type == PART_QUEUE || dependency->type == PART_LOG)
-        return DEPENDENCY_BROKER;
-    if (service->background && dependency->type == PART_SERVER && !(use_flags & USE_NAMES))
-        return DEPENDENCY_UNUSED;
-    return is_startup_dependency(service, dependency, use_flags) ? DEPENDENCY_STARTUP
-           : is_cache(service, dependency, use_flags)            ? DEPENDENCY_CACHE
-                                                                 : DEPENDENCY_CALL;
-}
-
-static void call_add(struct compose *compose, const struct compose_service *service,
-                     struct calls *calls, uint32_t index)
-{
-    struct compose_service *dependency = &compose->services[index];
-    for (uint32_t i = 0; i < calls->count; i++)
-        if (calls->indexes[i] == index)
-            return;
-    /* A worker has only one call, and the database takes priority. */
-    if (service->is_worker && calls->count == 1) {
-        bool is_replacement = compose_is_sql(dependency) && !calls->has_database;
-        report_skipped_call(compose, service,
-                            is_replacement ? &compose->services[calls->indexes[0]] : dependency,
-                            "a simulated worker calls only one component",
-                            "워커는 구성 요소를 하나만 호출할 수 있습니다");
-        if (!is_replacement)
-            return;
-        calls->count = 0;
-    }
-    if (calls->count == MAX_SERVER_CALLS) {
-        report_skipped_call(compose, service, dependency,
-                            "the server has reached its limit of downstream calls",
-                            "서버 하나의 다운스트림 호출 수 한도를 넘었습니다");
-        return;
-    }
-    calls->indexes[calls->count++] = index;
-    calls->has_database = calls->has_database || compose_is_sql(dependency);
-}
-
-/* Without sources, any service that has a broker's address is assumed to publish to it. */
-static bool is_publisher(const struct compose_service *service,
-                         const struct compose_service *broker)
-{
-    return !service->background &&
-           (!spring_has_sources(service) ||
-            spring_depends_on(service, "cloud-stream|starter-stream") ||
-            spring_feature(service, broker->type == PART_LOG ? FEATURE_KAFKA_TEMPLATE
-                                                             : FEATURE_RABBIT_TEMPLATE)
-                .file);
-}
-
-static void broker_add(struct compose *compose, const struct compose_service *service,
-                       struct calls *calls, uint32_t index)
-{
-    if (!service->is_worker && !is_publisher(service, &compose->services[index]))
-        return;
-    if (calls->queue < 0 || calls->queue == (int)index)
-        calls->queue = (int)index;
-    else
-        report_skipped_call(compose, service, &compose->services[index],
-                            "a simulated process uses only one message broker",
-                            "프로세스 하나는 메시지 브로커를 하나만 사용할 수 있습니다");
-}
-
-static void calls_find(struct compose *compose, const struct compose_service *service,
-                       struct calls *calls)
-{
-    for (uint32_t i = 0; i < service->use_count; i++) {
-        uint32_t index = resolve_call_target(compose, service->uses[i].service),
-                 use_flags = service->uses[i].flags;
-        enum dependency_role role = dependency_role(compose, service, index, use_flags);
-        if (use_flags == USE_GUESSED && !compose_is_gateway(service))
-            fprintf(compose->import->world,
-                    tr(compose->import->language,
-                       "# %s: assumed to call %s because of its environment variables\n",
-                       "# %s: 환경 변수를 근거로 %s 서비스를 호출한다고 가정했습니다.\n"),
-                    service->names[service->component_count], compose->services[index].address);
-        const struct compose_service *dependency = &compose->services[index];
-        bool is_cache_backend = role == DEPENDENCY_CACHE && calls->cache < 0 &&
-                                !service->is_worker && !dependency->cluster;
-        bool has_sessions = role != DEPENDENCY_UNUSED && dependency->type == PART_STORE &&
-                            !service->is_worker && calls->sessions < 0 &&
-                            spring_keeps_sessions_in_redis(service);
-        bool is_explicit = (use_flags & (USE_NAMES | USE_LIKELY)) == USE_NAMES;
-        if (role != DEPENDENCY_UNUSED)
-            import_fact(compose->import, FACT_CALL, dependency->address, service->uses[i].source,
-                        is_explicit ? TR("%s connects to %s", "%s → %s 연결")
-                                    : TR("%s is assumed to call %s", "%s → %s 호출 가정"),
-                        service->name, dependency->name)
-                ->basis = is_explicit ? BASIS_READ : BASIS_ASSUMED;
-        if (role != DEPENDENCY_UNUSED) {
-            source_backend_facts_add(compose, service, dependency);
-            compose_discovery_assume(compose, service, index);
-        }
-        calls->cache = is_cache_backend ? (int)index : calls->cache;
-        calls->sessions = has_sessions ? (int)index : calls->sessions;
-        if (role == DEPENDENCY_BROKER)
-            broker_add(compose, service, calls, index);
-        else if ((role == DEPENDENCY_CALL || role == DEPENDENCY_CACHE) &&
-                 (spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
-                  spring_feature(service, FEATURE_REDIS_HASH).file ||
-                  spring_feature(service, FEATURE_REDISSON).file ||
-                  !(is_cache_backend || (has_sessions && !spring_caches_in_redis(service)))))
-            call_add(compose, service, calls, index);
-    }
-    if (calls->cache >= 0 && !calls->has_database) {
-        call_add(compose, service, calls, (uint32_t)calls->cache);
-        calls->cache = -1;
-    }
-}
+/* --- Downstream calls --- */
 
 /* Sidekiq, Celery and RQ keep their jobs in Redis, so their web process writes there. */
 static bool writes_to_redis(const struct compose *compose, const struct compose_service *service,
@@ -240,8 +23,9 @@ static bool writes_to_redis(const struct compose *compose, const struct compose_
             compose_uses(&compose->services[i], (uint32_t)(redis - compose->services)) &&
             import_has(compose->services[i].command, "sidekiq|celery|rqworker|queue:work"))
             return true;
-    return spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
-           spring_feature(service, FEATURE_REDIS_HASH).file;
+    return (redis_roles(compose, service, redis) & ROLE_DATA) &&
+           (spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
+            spring_feature(service, FEATURE_REDIS_HASH).file);
 }
 
 /* Returns the operation of a call. A request updates a row, except behind a cache or on a
@@ -272,7 +56,7 @@ static int via_find(const struct compose *compose, const struct compose_service 
         if (!compose_uses_discovery(compose, service, index))
             continue;
         if (via >= 0 || service->is_worker) {
-            report_skipped_call(
+            calls_report_skipped(
                 compose, service, &compose->services[index],
                 "the service calls this node directly, without Sentinel or cluster discovery",
                 "Sentinel이나 클러스터를 거치지 않고 이 노드를 직접 호출합니다");
@@ -303,28 +87,77 @@ static void write_server_calls(struct compose *compose, const struct compose_ser
     for (uint32_t i = 0; has_ops && !service->is_worker && i < calls->count; i++)
         fprintf(out, "%s%s", i > 0 ? "," : " calls_op=",
                 call_op_of(compose, service, &compose->services[calls->indexes[i]], calls));
+    if (calls->optional >= 0)
+        fprintf(out, " calls_optional=%s",
+                calls->count == 1 ? "yes" : compose->services[calls->optional].address);
 }
 
-/* Writes " KEY=NAMES" with the Redis server or broker, or with the cluster nodes or Sentinels
+/* Appends the name of the Redis server or broker, or those of the cluster nodes or Sentinels
  * through which it is found. */
+static void backend_names_append(const struct compose *compose,
+                                 const struct compose_service *service, uint32_t index,
+                                 struct text *names)
+{
+    char parameter[1024];
+    if (compose->services[index].type == PART_STORE &&
+        !compose_uses_discovery(compose, service, index)) {
+        text_add(names, compose->services[index].address);
+        return;
+    }
+    compose_append_target(compose, index, "to", &TEXT_CLEARED(parameter));
+    text_add(names, strchr(parameter, '=') + 1);
+}
+
 static void write_backend_parameter(struct compose *compose, const struct compose_service *service,
                                     const char *key, int index)
 {
-    char parameter[1024];
+    char names[1024];
     if (index < 0)
         return;
-    if (compose->services[index].type == PART_STORE &&
-        !compose_uses_discovery(compose, service, (uint32_t)index)) {
-        fprintf(compose->import->world, " %s=%s", key, compose->services[index].address);
-    } else {
-        compose_append_target(compose, (uint32_t)index, key, &TEXT_CLEARED(parameter));
-        fprintf(compose->import->world, " %s%s", key, strchr(parameter, '='));
-    }
+    backend_names_append(compose, service, (uint32_t)index, &TEXT_CLEARED(names));
+    fprintf(compose->import->world, " %s=%s", key, names);
     compose->services[index].is_called = compose->services[index].is_called || !service->background;
 }
 
+/* A single calls_timeout also applies to Redis, and redis_timeout replaces it for every Redis but
+ * a cache with its own. `is_inherited` means that the server has such a calls_timeout. */
+static void write_redis_timeouts(struct compose *compose, const struct compose_service *service,
+                                 const struct calls *calls, bool is_inherited)
+{
+    const int first = calls->sessions >= 0 ? calls->sessions : calls->route_redis;
+    uint64_t shared_ns = 0;
+    if (first >= 0) {
+        shared_ns = runtime_timeout_ns(compose, service, &compose->services[first]);
+        if (!is_inherited &&
+            runtime_timeout_is_default(service, &compose->services[first], shared_ns))
+            shared_ns = 0;
+    }
+    if (calls->cache >= 0) {
+        const struct compose_service *cache = &compose->services[calls->cache];
+        const uint64_t timeout_ns = runtime_timeout_ns(compose, service, cache);
+        if (is_inherited || shared_ns != 0 ||
+            !runtime_timeout_is_default(service, cache, timeout_ns))
+            plan_write_setting(compose->import->world, "cache_timeout", timeout_ns, UNIT_DURATION);
+    }
+    if (shared_ns == 0)
+        return;
+
+    plan_write_setting(compose->import->world, "redis_timeout", shared_ns, UNIT_DURATION);
+    for (uint32_t i = 0; i <= calls->count; i++) {
+        const int other = i < calls->count ? (int)calls->indexes[i] : calls->route_redis;
+        if (other >= 0 && other != first && compose->services[other].type == PART_STORE &&
+            runtime_timeout_ns(compose, service, &compose->services[other]) != shared_ns)
+            import_note(compose->import,
+                        TR("The timeout of %s for %s is not simulated, because the model applies "
+                           "that of its sessions to this Redis too.",
+                           "%s 앱의 %s 타임아웃은 시뮬레이션하지 않습니다. 모델에서는 세션의 "
+                           "타임아웃을 이 Redis에도 적용합니다."),
+                        service->name, compose->services[other].name);
+    }
+}
+
 static void write_call_timeouts(struct compose *compose, const struct compose_service *service,
-                                const struct calls *calls)
+                                const struct calls *calls, uint64_t route_timeout_ns)
 {
     FILE *out = compose->import->world;
     char list[400];
@@ -342,22 +175,8 @@ static void write_call_timeouts(struct compose *compose, const struct compose_se
         value_add_exact(&timeouts, timeout_ns, UNIT_DURATION, NULL);
     }
 
-    /* A single calls_timeout also applies to the cache and the sessions unless they have their
-     * own. */
-    const struct {
-        int index;
-        const char *key;
-    } stores[] = {{calls->cache, "cache_timeout"}, {calls->sessions, "redis_timeout"}};
-    for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
-        if (stores[i].index < 0)
-            continue;
-        const struct compose_service *store = &compose->services[stores[i].index];
-        const uint64_t timeout_ns = runtime_timeout_ns(compose, service, store);
-        if (!runtime_timeout_is_default(service, store, timeout_ns) ||
-            (has_timeout && calls->count == 1))
-            plan_write_setting(out, stores[i].key, timeout_ns, UNIT_DURATION);
-    }
-
+    write_redis_timeouts(compose, service, calls,
+                         route_timeout_ns != 0 || (has_timeout && calls->count == 1));
     const struct fact *retries = facts_find(&compose->import->facts, compose->import->component,
                                             FACT_REDISSON_RETRIES, NULL);
     if (retries)
@@ -371,6 +190,38 @@ static void write_call_timeouts(struct compose *compose, const struct compose_se
             compose->import->component);
 }
 
+/* Appends the step with which each route of a gateway calls its own Redis, if it does. Spring's
+ * RedisRateLimiter lets a request pass when its script fails. */
+static void gateway_redis_step_append(struct compose *compose,
+                                      const struct compose_service *service, struct calls *calls,
+                                      struct text *step)
+{
+    const bool has_limiter = spring_limits_rate_in_redis(service);
+    for (uint32_t i = 0; i < service->use_count && calls->route_redis < 0; i++) {
+        const uint32_t index = compose_call_target(compose, service->uses[i].service);
+        struct compose_service *redis = &compose->services[index];
+        if (redis->type != PART_STORE || redis->component_count == 0 ||
+            calls_is_bypassed(compose, service, index, service->uses[i].flags) ||
+            !(redis_roles(compose, service, redis) & ROLE_DATA))
+            continue;
+        const bool is_required = calls_has_redis_commands(compose, service, redis);
+        if (!is_required && !has_limiter)
+            continue;
+        text_add(step, is_required ? "get " : "incr ");
+        backend_names_append(compose, service, index, step);
+        text_add(step, is_required ? " k:user; " : " rate:user ttl=1s catch error; ");
+        calls->route_redis = (int)index;
+        redis->is_called = true;
+    }
+    if (has_limiter && calls->route_redis >= 0)
+        import_assume(compose->import,
+                      TR("Every request to %s waits for its rate limiter's Redis, but the limit "
+                         "itself is not simulated.",
+                         "%s의 모든 요청은 처리율 제한용 Redis의 응답을 기다리지만, 제한 자체는 "
+                         "시뮬레이션하지 않습니다."),
+                      service->name);
+}
+
 /* A gateway forwards each request to one service, so each service gets a route in place of a call.
  * Returns the timeout of these routes, or 0 if it is the default. */
 static uint64_t write_gateway_routes(struct compose *compose, struct compose_service *service,
@@ -379,11 +230,25 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
     struct text mix = TEXT(service->mix);
     uint32_t count = 0;
     uint64_t timeout_ns = 0;
+    char step[1100];
     for (uint32_t i = 0; i < calls->count; i++)
-        if (compose->services[calls->indexes[i]].type == PART_SERVER)
-            calls->indexes[count++] = calls->indexes[i];
-    for (uint32_t i = 0; i < count; i++) {
-        struct compose_service *dependency = &compose->services[calls->indexes[i]];
+        count += compose->services[calls->indexes[i]].type == PART_SERVER;
+    if (count == 0)
+        return 0;
+
+    const struct calls all = *calls;
+    *calls = no_calls;
+    calls->sessions = all.sessions;
+    gateway_redis_step_append(compose, service, calls, &TEXT_CLEARED(step));
+    for (uint32_t j = 0, i = 0; j < all.count; j++) {
+        struct compose_service *dependency = &compose->services[all.indexes[j]];
+        if (dependency->type != PART_SERVER) {
+            if ((int)all.indexes[j] != calls->route_redis && (int)all.indexes[j] != all.sessions)
+                calls_report_skipped(compose, service, dependency,
+                                     "this call of a gateway is not simulated",
+                                     "게이트웨이의 이 호출은 시뮬레이션하지 않습니다");
+            continue;
+        }
         char route[PLAN_NAME_BYTES], full_name[PLAN_NAME_BYTES + 8];
         timeout_ns = runtime_timeout_ns(compose, service, dependency);
         if (runtime_timeout_is_default(service, dependency, timeout_ns))
@@ -393,12 +258,11 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
         dependency->is_called = dependency->behind_balancer = true;
         snprintf(full_name, sizeof full_name, "to-%s", dependency->names[0]);
         plan_name(compose->plan, route, full_name, "route");
-        fprintf(compose->import->world, "route %s \"call %s\"\n", route, dependency->address);
+        fprintf(compose->import->world, "route %s \"%scall %s\"\n", route, step,
+                dependency->address);
         text_printf(&mix, "%s%s:%u%%", i > 0 ? "," : "", route, 100 / count + (i < 100 % count));
+        i++;
     }
-    if (count == 0)
-        return 0;
-    *calls = (struct calls){.cache = -1, .queue = -1, .sessions = -1};
     import_assume(compose->import,
                   TR("%s forwards an equal share of the requests to each of its services.",
                      "%s 게이트웨이는 각 서비스에 같은 비율로 요청을 전달합니다."),
@@ -414,7 +278,7 @@ static int startup_redis_find(struct compose *compose, const struct compose_serv
     const struct source_line cause = redis_startup_find(service);
     int redis = -1;
     for (uint32_t i = 0; cause.file && i < service->use_count; i++) {
-        const uint32_t index = resolve_call_target(compose, service->uses[i].service);
+        const uint32_t index = compose_call_target(compose, service->uses[i].service);
         if (compose->services[index].type == PART_STORE &&
             compose->services[index].component_count > 0 && (redis < 0 || (int)index == bus))
             redis = (int)index;
@@ -443,12 +307,12 @@ static void write_startup_calls(struct compose *compose, const struct compose_se
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_service *dependency = &compose->services[service->uses[i].service];
         if (dependency->component_count == 0 || dependency->is_worker ||
-            !is_startup_dependency(service, dependency, service->uses[i].flags))
+            !calls_is_startup_dependency(service, dependency, service->uses[i].flags))
             continue;
         dependency->called_at_startup = true;
         if (service->is_worker || calls->count + count == MAX_SERVER_CALLS)
-            report_skipped_call(compose, service, dependency, "this startup call is not simulated",
-                                "기동할 때 보내는 요청은 시뮬레이션하지 않습니다");
+            calls_report_skipped(compose, service, dependency, "this startup call is not simulated",
+                                 "기동할 때 보내는 요청은 시뮬레이션하지 않습니다");
         else
             fprintf(compose->import->world, "%s%s",
                     count++ ? "," : " calls_at_start=", dependency->address);
@@ -505,7 +369,7 @@ static void write_server_assumptions(const struct compose *compose,
 
 void compose_server_make(struct compose *compose, struct compose_service *service, const char *name)
 {
-    struct calls calls = {.cache = -1, .queue = -1, .sessions = -1};
+    struct calls calls = no_calls;
     FILE *out = compose->import->world;
     service->is_worker = service->type == PART_SERVER && is_worker(compose, service);
     struct component_settings settings =
@@ -525,6 +389,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     spring_calls_import(compose, service, &settings, calls.indexes, calls.count);
     spring_client_import(compose, service, &settings, calls.cache);
     spring_client_import(compose, service, &settings, calls.sessions);
+    spring_client_import(compose, service, &settings, calls.route_redis);
     spring_broker_import(compose, service, &settings, calls.queue, calls.count > 0);
     const int bus = spring_chat_import(compose, service, &settings);
     if (calls.queue >= 0 && spring_chat_is_enabled(service))
@@ -544,7 +409,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     write_backend_parameter(compose, service, "sessions", calls.sessions);
     write_backend_parameter(compose, service, "publish", service->is_worker ? -1 : calls.queue);
     write_backend_parameter(compose, service, "bus", bus);
-    write_call_timeouts(compose, service, &calls);
+    write_call_timeouts(compose, service, &calls, route_timeout_ns);
     compose_blocking_reads_record(compose, service);
     if (service->mix[0]) /* A request that names no route uses the first one. */
         fprintf(out, " route=%.*s", (int)strcspn(service->mix, ":"), service->mix);

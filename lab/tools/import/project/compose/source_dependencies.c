@@ -130,7 +130,7 @@ bool compose_is_unused_library(const struct compose *compose, const struct compo
     const char *file = spring_feature(service, feature).file;
     if (!file || !is_in_shared_module(compose, &service->spring->app, file))
         return false;
-    const struct source_call *call = source_redis_call(compose, service);
+    const struct source_call *call = source_redis_call(compose, service, NULL);
     return spring_feature(service, FEATURE_WEB).file &&
            (!call || source_call_entry(&compose->modules->index, call) == ENTRY_UNTRACED);
 }

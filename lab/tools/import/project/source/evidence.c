@@ -5,6 +5,7 @@
 #include "lab/tools/import/project/source/evidence.h"
 
 #include "lab/base/files/alloc.h"
+#include "lab/tools/import/project/compose/redis_roles.h"
 #include "lab/tools/import/project/spring/clients.h"
 
 #define TRANSACTION_CALLS_MAX 24U
@@ -99,20 +100,26 @@ static void background_fact_add(struct compose *compose, const struct compose_se
 /* --- Redis --- */
 
 const struct source_call *source_redis_call(const struct compose *compose,
-                                            const struct compose_service *service)
+                                            const struct compose_service *service,
+                                            const struct compose_service *redis)
 {
     struct source_index *index = &compose->modules->index;
     const struct source_call *best = NULL;
     for (const struct source_call *call = NULL;
          (call = source_call_next(compose, service, call, CALL_REDIS)) != NULL;)
-        if (!best || source_call_entry(index, call) > source_call_entry(index, best))
+        if ((!best || source_call_entry(index, call) > source_call_entry(index, best)) &&
+            (!redis || redis_receives_call(compose, service, redis, call->source)))
             best = call;
     return best;
 }
 
 static void redis_facts_add(struct compose *compose, const struct compose_service *service,
-                            const char *target)
+                            const struct compose_service *redis)
 {
+    const char *target = redis->address;
+    const unsigned roles = redis_roles(compose, service, redis);
+    const bool has_cache = (roles & ROLE_CACHE) && spring_caches_in_redis(service);
+    const bool has_sessions = (roles & ROLE_SESSIONS) && spring_keeps_sessions_in_redis(service);
     static const enum spring_feature non_cache_features[] = {
         FEATURE_REDIS_TEMPLATE, FEATURE_REDISSON, FEATURE_REDIS_HASH, FEATURE_REDIS_DATA,
         FEATURE_REDIS_UNTRACED};
@@ -126,14 +133,14 @@ static void redis_facts_add(struct compose *compose, const struct compose_servic
         call_fact_add(compose, FACT_BLOCKING_READ, target, longest,
                       TR("{0} makes blocking reads", "{0}에서 블로킹 읽기 사용"))
             ->number = longest->wait_ms;
-    if (!spring_caches_in_redis(service) && !spring_keeps_sessions_in_redis(service) &&
-        !spring_feature(service, FEATURE_REDISSON).file &&
+    if (!has_cache && !has_sessions && !spring_feature(service, FEATURE_REDISSON).file &&
         !spring_feature(service, FEATURE_REDIS_HASH).file &&
         !spring_feature(service, FEATURE_REDIS_UNTRACED).file && !compose_is_gateway(service))
         background_fact_add(compose, service, target, CALL_REDIS);
-    bool is_cache_only =
-        spring_caches_in_redis(service) && !spring_keeps_sessions_in_redis(service);
-    for (size_t i = 0; i < sizeof non_cache_features / sizeof *non_cache_features; i++)
+    bool is_cache_only = has_cache && !has_sessions;
+    for (size_t i = 0; (roles & (ROLE_DATA | ROLE_BUS)) &&
+                       i < sizeof non_cache_features / sizeof *non_cache_features;
+         i++)
         is_cache_only = is_cache_only && !spring_feature(service, non_cache_features[i]).file;
     if (is_cache_only)
         import_fact(compose->import, FACT_CACHE_ONLY, target,
@@ -149,7 +156,7 @@ void source_backend_facts_add(struct compose *compose, const struct compose_serv
     if (!spring_has_sources(service))
         return;
     if (backend->type == PART_STORE)
-        redis_facts_add(compose, service, backend->address);
+        redis_facts_add(compose, service, backend);
     else if (!compose_is_gateway(service) && compose_is_http_target(backend) &&
              !spring_feature(service, FEATURE_HTTP_UNTRACED).file &&
              !spring_depends_on(service, "grpc|dubbo"))

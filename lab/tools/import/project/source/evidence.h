@@ -10,9 +10,11 @@
 const struct source_call *source_call_next(const struct compose *compose,
                                            const struct compose_service *service,
                                            const struct source_call *call, enum call_kind kind);
-/* Returns the RedisTemplate call that most requests are likely to make, or NULL. */
+/* Returns the RedisTemplate call that most requests are likely to make, or NULL. Unless `redis` is
+ * NULL, only the calls to that server count. */
 const struct source_call *source_redis_call(const struct compose *compose,
-                                            const struct compose_service *service);
+                                            const struct compose_service *service,
+                                            const struct compose_service *redis);
 /* Records a fact that names the call and its method. */
 void source_call_cite(struct compose *compose, const char *key, const char *target,
                       const struct source_call *call);

@@ -1,6 +1,8 @@
 /* Evaluates the constant integer expressions of Java and Kotlin. See numbers.h. */
 #include "lab/tools/import/project/source/numbers.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +13,7 @@
 #define NUMBER_MAX          (UINT64_C(1) << 62)
 
 struct number {
-    bool is_known;
+    bool is_known, has_unit;
     uint64_t value;
     char placeholder[96]; /* If this is set, a property has the value. */
 };
@@ -26,12 +28,11 @@ struct number_reader {
 static const struct {
     const char *names;
     uint64_t factor;
-} number_units[] = {{"ofMillis MILLISECONDS ofBytes toIntExact", 1},
-                    {"ofSeconds SECONDS", 1000},
-                    {"ofMinutes MINUTES", 60000},
-                    {"ofHours HOURS", 3600000},
-                    {"ofKilobytes", 1024},
-                    {"ofMegabytes", 1048576}};
+    const char *suffix; /* Spring's notation for a unit of time, or NULL. */
+} number_units[] = {{"ofMillis MILLISECONDS", 1, "ms"}, {"ofSeconds SECONDS", 1000, "s"},
+                    {"ofMinutes MINUTES", 60000, "m"},  {"ofHours HOURS", 3600000, "h"},
+                    {"ofDays DAYS", 86400000, "d"},     {"ofBytes toIntExact", 1, NULL},
+                    {"ofKilobytes", 1024, NULL},        {"ofMegabytes", 1048576, NULL}};
 
 static struct number number_evaluate(const struct source_scope *scope, uint32_t from,
                                      unsigned *operand_count);
@@ -98,12 +99,22 @@ static struct number number_read_conversion(struct number_reader *reader)
         return (struct number){0};
 
     reader->at = token_next(file, open);
-    const struct number argument = number_evaluate(reader->scope, open + 1, reader->operand_count);
-    for (size_t i = 0; i < sizeof number_units / sizeof *number_units; i++)
-        if (token_is(file, unit, number_units[i].names) &&
-            token_is(file, scope_expression_end(file, open + 1), ")"))
-            return number_combine(
-                argument, '*', (struct number){.is_known = true, .value = number_units[i].factor});
+    struct number number = number_evaluate(reader->scope, open + 1, reader->operand_count);
+    for (size_t i = 0; i < sizeof number_units / sizeof *number_units; i++) {
+        if (!token_is(file, unit, number_units[i].names) ||
+            !token_is(file, scope_expression_end(file, open + 1), ")"))
+            continue;
+        const size_t bytes = strlen(number.placeholder);
+        if (bytes > 0 && number_units[i].suffix) {
+            snprintf(number.placeholder + bytes, sizeof number.placeholder - bytes, "%s",
+                     number_units[i].suffix);
+            return number;
+        }
+        number = number_combine(number, '*',
+                                (struct number){.is_known = true, .value = number_units[i].factor});
+        number.has_unit = number_units[i].suffix != NULL;
+        return number;
+    }
     return (struct number){0};
 }
 
@@ -188,13 +199,24 @@ static struct number number_evaluate(const struct source_scope *scope, uint32_t 
     return number;
 }
 
-void source_number_read(const struct source_scope *scope, uint32_t from, struct text *value)
+static void number_append(const struct source_scope *scope, uint32_t from, const char *unit,
+                          struct text *value)
 {
     const struct number number = number_evaluate(scope, from, &(unsigned){0});
     if (number.is_known && number.placeholder[0])
         text_add(value, number.placeholder);
     else if (number.is_known)
-        text_add_u64(value, number.value);
+        text_printf(value, "%" PRIu64 "%s", number.value, number.has_unit ? unit : "");
+}
+
+void source_number_read(const struct source_scope *scope, uint32_t from, struct text *value)
+{
+    number_append(scope, from, "", value);
+}
+
+void source_duration_read(const struct source_scope *scope, uint32_t from, struct text *value)
+{
+    number_append(scope, from, "ms", value);
 }
 
 uint32_t source_array_find(const struct source_scope *scope, uint32_t from)

@@ -18,12 +18,14 @@ uint32_t scope_expression_end(const struct source_file *file, uint32_t from)
 struct source_scope scope_method_at(const struct source_file *file, uint32_t name)
 {
     struct source_scope scope = {.file = file, .name = name};
-    if (!token_is(file, name + 1, "(") || !token_is_name(file, name - 1) ||
+    if (!token_is(file, name + 1, "(") ||
+        !(token_is_name(file, name - 1) || token_is(file, name - 1, ">")) ||
         token_is(file, name - 1, "new return else") ||
         (file->is_kotlin && !token_is(file, name - 1, "fun")))
         return scope;
     uint32_t at = token_next(file, name + 1);
-    while (token_is_name(file, at) || token_is(file, at, ": . , ?"))
+    while (token_is_name(file, at) ||
+           token_is(file, at, file->is_kotlin ? ": . , ? < >" : ": . , ?"))
         at++;
     if (token_is(file, at, "{ =")) {
         scope.body = at;
@@ -47,6 +49,19 @@ struct source_scope scope_find_callee(const struct source_scope *caller, uint32_
     callee.call = call;
     callee.caller = caller;
     return callee;
+}
+
+uint32_t scope_find_annotation(const struct source_scope *method, const char *annotations)
+{
+    const struct source_file *file = method->file;
+    for (uint32_t at = method->name; at > 1 && !token_is(file, at - 1, "{ } ; =");) {
+        at--;
+        if (token_is(file, at, annotations) && token_is(file, at - 1, "@ ."))
+            return at;
+        if (token_is(file, at, ")") && token_at(file, at)->match < at)
+            at = token_at(file, at)->match;
+    }
+    return 0;
 }
 
 void scope_copy_string(const struct source_file *file, uint32_t open, struct text *to)

@@ -19,6 +19,8 @@ struct source_scope scope_method_at(const struct source_file *file, uint32_t nam
 struct source_scope scope_around(const struct source_file *file, uint32_t token);
 /* Returns the method of this file that the token calls. Its `body` is 0 if there is none. */
 struct source_scope scope_find_callee(const struct source_scope *caller, uint32_t call);
+/* Returns the token of one of these annotations in the method's own declaration, or 0. */
+uint32_t scope_find_annotation(const struct source_scope *method, const char *annotations);
 /* Copies the first string between the bracket and its match, if there is one. */
 void scope_copy_string(const struct source_file *file, uint32_t open, struct text *to);
 /* Copies the string of this annotation from the declaration of a variable. */

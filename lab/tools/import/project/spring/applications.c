@@ -230,6 +230,8 @@ bool spring_caches_in_redis(const struct compose_service *service)
 {
     char type[PROPERTY_VALUE_BYTES];
     spring_value(service, "spring.cache.type", type);
+    if (spring_feature(service, FEATURE_REDIS_CACHE_MANAGER).file)
+        return spring_feature(service, FEATURE_CACHEABLE).file != NULL;
     return spring_feature(service, FEATURE_CACHEABLE).file &&
            (type[0] ? import_has(type, "redis")
                     : !spring_depends_on(service, "caffeine|ehcache|hazelcast"));

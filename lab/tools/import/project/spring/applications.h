@@ -9,7 +9,17 @@
 #include "lab/tools/import/project/spring/modules.h"
 #include "lab/tools/import/project/spring/properties.h"
 
+#define REDIS_CLIENTS_MAX 16U
+
+struct redis_client {
+    const struct redis_bean *factory; /* NULL if only the server is known. */
+    int service;                      /* The index of its Redis or Sentinel, or -1. */
+    unsigned roles;                   /* The bits of enum redis_role. */
+};
+
 struct spring {
+    struct redis_client redis[REDIS_CLIENTS_MAX];
+    uint32_t redis_count; /* It is 0 if one client serves every purpose. */
     struct properties properties;
     struct spring_app app; /* It has no modules if only an image is known. */
     char name[64];         /* spring.application.name, or "". */

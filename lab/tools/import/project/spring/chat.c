@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/tools/import/project/compose/redis_roles.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
@@ -99,7 +100,8 @@ static int spring_chat_find_broker(const struct compose *compose,
         for (size_t j = sizeof links / sizeof *links; j-- > 0;)
             if (links[j] != 0)
                 used = &compose->services[links[j] - 1];
-        if (used->type == type && used->component_count > 0)
+        if (used->type == type && used->component_count > 0 &&
+            (redis_roles(compose, service, used) & ROLE_BUS))
             return (int)(used - compose->services);
     }
     return -1;

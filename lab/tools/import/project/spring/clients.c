@@ -4,6 +4,7 @@
  */
 #include "lab/tools/import/project/spring/clients.h"
 
+#include "lab/tools/import/project/compose/redis_roles.h"
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/lettuce.h"
 #include "lab/tools/import/project/spring/redisson.h"
@@ -47,10 +48,23 @@ bool spring_keeps_sessions_in_redis(const struct compose_service *service)
     char type[PROPERTY_VALUE_BYTES];
     compose_variable(service, "SPRING_SESSION_STORE_TYPE");
     spring_value(service, "spring.session.store-type", type);
+    if (spring_feature(service, FEATURE_REDIS_SESSIONS).file)
+        return true;
     /* Since Spring Boot 3, the class path alone decides. */
     return type[0] && service->spring->version < 300
                ? import_has(type, "redis")
                : spring_depends_on(service, "session-data-redis|session.data.redis");
+}
+
+bool spring_limits_rate_in_redis(const struct compose_service *service)
+{
+    for (uint32_t i = 0; service->spring && i < service->spring->properties.active_count; i++) {
+        const struct property *property = service->spring->properties.active[i];
+        if (strstr(property->key, "redisratelimiter") ||
+            (strstr(property->key, "filters") && strstr(property->value, "RequestRateLimiter")))
+            return true;
+    }
+    return spring_feature(service, FEATURE_RATE_LIMITER).file != NULL;
 }
 
 /* --- Redis --- */
@@ -93,40 +107,33 @@ static const char *read_from_value(const char *name)
     return NULL;
 }
 
-/* Returns where the app sets a ReadFrom, if it does, and writes its name. */
-static struct source_line read_from_find(struct compose *compose,
-                                         const struct compose_service *service, const char *address,
-                                         char name[PROPERTY_VALUE_BYTES])
-{
-    const struct source_line source = spring_feature(service, FEATURE_READ_FROM);
-    char *code = source.file ? source_code_read(source.file) : NULL;
-    const char *call = code ? strstr(code, ".readFrom(") : NULL;
-    name[0] = 0;
-    if (call && sscanf(call, ".readFrom( ReadFrom.%31[A-Za-z_]", name) != 1)
-        sscanf(call, ".readFrom( %31[A-Za-z_]", name);
-    free(code);
-    /* The code runs after the properties, which apply only to Spring Boot's own factory. */
-    if (source.file || spring_feature(service, FEATURE_CUSTOM_LETTUCE).file)
-        return source;
-
-    const struct property *property =
-        boot_setting_find(compose, service, READ_FROM_KEY, NULL, address);
-    if (!property)
-        return source;
-    compose_variable(service, READ_FROM_KEY);
-    properties_value(&service->spring->properties, property, name);
-    return property->source;
-}
-
-/* Returns whether the app sets a ReadFrom. */
+/* Returns whether the app sets a ReadFrom. The code runs after the properties, which apply only to
+ * Spring Boot's own factory. */
 static bool read_from_import(struct compose *compose, const struct compose_service *service,
-                             struct component_settings *settings, const char *address,
-                             bool has_topology)
+                             struct component_settings *settings,
+                             const struct compose_service *redis, bool has_topology)
 {
-    char name[PROPERTY_VALUE_BYTES];
-    const struct source_line source = read_from_find(compose, service, address, name);
-    if (!source.file)
+    const struct mention *call =
+        redis_client_mention(compose, service, redis, FEATURE_READ_FROM, NULL);
+    const struct source_line code =
+        call ? call->source : spring_feature(service, FEATURE_CUSTOM_LETTUCE);
+    const struct property *property =
+        boot_setting_find(compose, service, READ_FROM_KEY, NULL, redis->address);
+    compose_variable(service, READ_FROM_KEY);
+    if (property && code.file && !(call && strstr(call->value, READ_FROM_KEY)))
+        runtime_note_overridden(service, property, code);
+    if (!property && properties_find(&service->spring->properties, READ_FROM_KEY))
+        import_note(compose->import,
+                    TR("%s has no effect in %s, because Spring Boot reads it only since 3.5.",
+                       "%s 키는 Spring Boot 3.5부터 읽으므로 %s 앱에서는 효과가 없습니다."),
+                    READ_FROM_KEY, service->name);
+    if (!call && (code.file || !property))
         return false;
+
+    char name[PROPERTY_VALUE_BYTES], written[PROPERTY_VALUE_BYTES];
+    const struct source_line source = call ? call->source : property->source;
+    text_add(&TEXT_CLEARED(written), call ? call->value : property->value);
+    properties_value(&service->spring->properties, &(struct property){.value = written}, name);
     const char *value = read_from_value(name);
     if (!value || (!has_topology && strcmp(value, "upstream") != 0))
         import_note(compose->import,
@@ -139,26 +146,28 @@ static bool read_from_import(struct compose *compose, const struct compose_servi
         return true;
     component_settings_try(settings, "lettuce.read-from", value ? value : "upstream");
     import_fact(compose->import, "lettuce.read-from", NULL, source, "%s",
-                spring_feature(service, FEATURE_READ_FROM).file ? "ReadFrom" : READ_FROM_KEY);
+                call ? "ReadFrom" : READ_FROM_KEY);
     return true;
 }
 
 /* Without a ReadFrom, Lettuce does not subscribe to the Sentinels. */
 static void sentinel_fix_record(struct compose *compose, const struct compose_service *service,
-                                const char *address)
+                                const struct compose_service *redis)
 {
-    const struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE);
+    const struct source_line factory =
+        redis_client_line(compose, service, redis, FEATURE_CUSTOM_LETTUCE);
     const bool is_before_boot_3_5 = service->spring->version != 0 && service->spring->version < 305;
-    import_fact(compose->import, FACT_FAILOVER_KEY, address,
+    import_fact(compose->import, FACT_FAILOVER_KEY, redis->address,
                 factory.file ? factory : service->source, "%s",
                 factory.file || is_before_boot_3_5 ? "LettuceClientConfiguration.readFrom(UPSTREAM)"
                                                    : READ_FROM_KEY ": upstream");
 }
 
 static void cluster_client_import(struct compose *compose, const struct compose_service *service,
-                                  struct component_settings *settings, const char *address)
+                                  struct component_settings *settings,
+                                  const struct compose_service *redis)
 {
-    struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE),
+    struct source_line factory = redis_client_line(compose, service, redis, FEATURE_CUSTOM_LETTUCE),
                        periodic = spring_feature(service, FEATURE_PERIODIC_REFRESH);
     lettuce_import_adaptive_refresh(compose, service, settings);
     if (periodic.file) {
@@ -182,7 +191,7 @@ static void cluster_client_import(struct compose *compose, const struct compose_
                        "cluster.refresh.period");
     }
     if (!variables_find(&settings->values, "cluster.refresh.period"))
-        import_fact(compose->import, FACT_FAILOVER_KEY, address,
+        import_fact(compose->import, FACT_FAILOVER_KEY, redis->address,
                     factory.file ? factory : service->source, "%s",
                     factory.file ? "ClusterTopologyRefreshOptions.enablePeriodicRefresh(5 s)"
                     : service->spring->version / 100 == 2
@@ -249,12 +258,11 @@ void spring_client_import(struct compose *compose, const struct compose_service 
         return;
     }
     lettuce_import_keepalive(compose, service, settings);
-    const bool has_read_from =
-        read_from_import(compose, service, settings, backend->address, has_topology);
+    const bool has_read_from = read_from_import(compose, service, settings, backend, has_topology);
     if (has_topology && backend->cluster)
-        cluster_client_import(compose, service, settings, backend->address);
+        cluster_client_import(compose, service, settings, backend);
     else if (has_topology && !has_read_from)
-        sentinel_fix_record(compose, service, backend->address);
+        sentinel_fix_record(compose, service, backend);
 }
 
 /* With open-in-view, every call after the first query holds a connection, so their order matters.

@@ -6,7 +6,9 @@
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/import/project/spring/code_settings.h"
+#include "lab/tools/import/project/spring/expiry.h"
 #include "lab/tools/import/project/spring/heartbeats.h"
+#include "lab/tools/import/project/spring/redis_beans.h"
 #include "lab/tools/import/project/spring/redis_startup.h"
 #include "sim/engine/ascii.h"
 
@@ -51,7 +53,11 @@ static const struct {
     {"JedisConnectionFactory(", FEATURE_CUSTOM_JEDIS, MARKER_ANYWHERE},
     {"RedisSentinelConfiguration( .useSentinelServers( JedisSentinelPool( Builder.sentinel(",
      FEATURE_SENTINEL, MARKER_ANYWHERE},
-    {".readFrom(ReadFrom. .readFrom(REPLICA", FEATURE_READ_FROM, MARKER_ANYWHERE},
+    {"RedisCacheManager. RedisCacheManager(", FEATURE_REDIS_CACHE_MANAGER, MARKER_ANYWHERE},
+    {"@EnableRedisHttpSession @EnableRedisIndexedHttpSession @EnableRedisWebSession "
+     "@EnableRedisIndexedWebSession",
+     FEATURE_REDIS_SESSIONS, MARKER_ANYWHERE},
+    {"RedisRateLimiter .requestRateLimiter", FEATURE_RATE_LIMITER, MARKER_ANYWHERE},
     {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, MARKER_ANYWHERE},
     {"daptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, MARKER_ANYWHERE},
     {"ReadMode.MASTER ReadMode.SLAVE .setReadMode(", FEATURE_READ_MODE, MARKER_ANYWHERE},
@@ -111,8 +117,10 @@ struct mention *mention_add(struct mentions *mentions, const struct source_file 
 
 void mentions_free(struct mentions *mentions)
 {
-    for (uint32_t i = 0; i < mentions->count; i++)
+    for (uint32_t i = 0; i < mentions->count; i++) {
         free(mentions->rows[i].profile);
+        free(mentions->rows[i].redis);
+    }
     free(mentions->rows);
 }
 
@@ -172,6 +180,8 @@ static void calls_read(struct mentions *mentions, struct source_index *index, ui
     for (; first < index->call_count; first++) {
         calls_http |= index->calls[first].kind == CALL_HTTP;
         calls_redis |= index->calls[first].kind == CALL_REDIS;
+        if (index->calls[first].kind == CALL_REDIS)
+            redis_beans_read_call(mentions, file, &index->calls[first]);
     }
     if (!find_token_text(file, "Bean FeignClient")) {
         const char *redis = find_token_text(file, "RedisConnection* RedisLock* ValueOperations "
@@ -330,6 +340,8 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
     code_settings_read(mentions, &file);
     heartbeats_read(mentions, &file);
     redis_startup_read(mentions, &file);
+    redis_beans_read(mentions, &file);
+    expiry_read(mentions, &file);
     calls_read(mentions, index, module, &file, http_client);
     source_close(&file);
 }

@@ -80,6 +80,13 @@ enum spring_feature {
     FEATURE_LISTENER_CONTAINER,  /* Spring starts a RedisMessageListenerContainer bean. */
     FEATURE_LISTENER_AT_STARTUP, /* A Redis listener is added before Spring starts the beans. */
     FEATURE_LAZY_REDISSON,
+    FEATURE_REDIS_BEAN,
+    FEATURE_REDIS_CACHE_MANAGER,
+    FEATURE_CACHE_CONFIGURATION, /* The app's own bean replaces Spring Boot's cache properties. */
+    FEATURE_CACHE_TTL,
+    FEATURE_REDIS_SESSIONS, /* An annotation replaces Spring Boot's session properties. */
+    FEATURE_SESSION_TIMEOUT,
+    FEATURE_RATE_LIMITER,
     FEATURE_COUNT
 };
 
@@ -91,6 +98,9 @@ struct mention {
     struct source_pool pool;            /* Set for a STOMP channel and an executor bean. */
     char value[96];                     /* A setter's argument, as source_number_read gives it. */
     const struct code_setting *setting; /* Set for FEATURE_CODE_SETTING. */
+    struct redis_bean *redis;           /* Set for FEATURE_REDIS_BEAN. */
+    const char *setter;                 /* Set for a cache's TTL and a session's timeout. */
+    unsigned precedence;                /* Among several of those, the lowest applies. */
     bool is_managed;                    /* It is a builder that Spring Boot has configured. */
     bool has_timeout,
         has_factory; /* Its file mentions a timeout, or a factory that may have one. */

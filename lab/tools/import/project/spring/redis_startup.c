@@ -12,27 +12,13 @@
 
 #define LISTENER_CONTAINER "RedisMessageListenerContainer"
 
-/* Returns true if the method's own declaration has one of these annotations. */
-static bool redis_startup_is_annotated(const struct source_scope *method, const char *annotations)
-{
-    const struct source_file *file = method->file;
-    for (uint32_t at = method->name; at > 1 && !token_is(file, at - 1, "{ } ; =");) {
-        at--;
-        if (token_is(file, at, annotations) && token_is(file, at - 1, "@ ."))
-            return true;
-        if (token_is(file, at, ")") && token_at(file, at)->match < at)
-            at = token_at(file, at)->match;
-    }
-    return false;
-}
-
 /* A parameter has the type too, but only a return type or a constructor is outside the list. */
 static bool redis_startup_declares_container(const struct source_file *file, uint32_t type)
 {
     struct source_scope method = scope_method_at(file, type + 1);
     if (file->is_kotlin && token_is(file, type - 1, ": =") && token_is(file, type - 2, ")"))
         method = scope_method_at(file, token_at(file, type - 2)->match - 1);
-    return method.body != 0 && redis_startup_is_annotated(&method, "Bean") &&
+    return method.body != 0 && scope_find_annotation(&method, "Bean") &&
            !token_find(file, method.body, method.end, "isAutoStartup setAutoStartup");
 }
 
@@ -43,7 +29,7 @@ static bool redis_startup_runs_early(const struct source_file *file, uint32_t ca
         return token_is(file, token_at(file, call)->parent - 1, "init");
     return token_is(file, method.name, "afterPropertiesSet") ||
            token_is(file, method.name - 1, "public") || /* A constructor has no return type. */
-           redis_startup_is_annotated(&method, "Bean PostConstruct");
+           scope_find_annotation(&method, "Bean PostConstruct");
 }
 
 void redis_startup_read(struct mentions *mentions, const struct source_file *file)

@@ -7,6 +7,7 @@
 #include "lab/tools/import/project/compose/app_server.h"
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/boot.h"
+#include "lab/tools/import/project/spring/expiry.h"
 #include "lab/tools/import/project/spring/heartbeats.h"
 #include "lab/tools/import/project/spring/pool.h"
 #include "lab/tools/import/project/spring/stomp.h"
@@ -18,19 +19,15 @@
 
 /* --- Spring --- */
 
-enum needs { ALWAYS, WITH_CACHE };
 static const struct {
     const char *name, *parameter;
-    enum needs needs;
     bool is_duration; /* It accepts Spring's duration units. */
-} spring_settings[] = {
-    {"server.tomcat.max-threads", "maxThreads", ALWAYS, false},
-    {"server.tomcat.threads.max", "maxThreads", ALWAYS, false},
-    {"server.tomcat.max-connections", "maxConnections", ALWAYS, false},
-    {"server.tomcat.accept-count", "acceptCount", ALWAYS, false},
-    {"server.shutdown", "shutdown", ALWAYS, false},
-    {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout", ALWAYS, true},
-    {"spring.cache.redis.time-to-live", "cache_ttl", WITH_CACHE, true}};
+} spring_settings[] = {{"server.tomcat.max-threads", "maxThreads", false},
+                       {"server.tomcat.threads.max", "maxThreads", false},
+                       {"server.tomcat.max-connections", "maxConnections", false},
+                       {"server.tomcat.accept-count", "acceptCount", false},
+                       {"server.shutdown", "shutdown", false},
+                       {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout", true}};
 
 void runtime_report_unusable(struct compose *compose, const struct property *property,
                              const char *value, const char *key, const char *target)
@@ -71,32 +68,16 @@ void runtime_property_apply(struct compose *compose, const struct compose_servic
                 value);
 }
 
-/* Spring Session falls back to the web server's timeout. In both keys, a bare number is in seconds.
- */
-static void session_timeout_import(struct compose *compose, const struct compose_service *service,
-                                   struct component_settings *settings)
+void runtime_note_overridden(const struct compose_service *service, const struct property *property,
+                             struct source_line code)
 {
-    const char *names = "spring.session.timeout server.servlet.session.timeout "
-                        "server.reactive.session.timeout";
-    const struct property *property = NULL;
-    char name[64], value[PROPERTY_VALUE_BYTES], seconds[PROPERTY_VALUE_BYTES + 1];
-    while (!property && text_list_next(&names, name, sizeof name))
-        property = boot_setting_find(compose, service, name, "session_timeout", NULL);
-    if (!property)
-        return;
-    properties_value(&service->spring->properties, property, value);
-    if (value[strspn(value, "0123456789")] != 0) {
-        runtime_property_apply(compose, service, settings, property, "session_timeout", true);
-        return;
-    }
-    snprintf(seconds, sizeof seconds, "%ss", value);
-    if (!component_settings_try(settings, "session_timeout", seconds)) {
-        runtime_report_unusable(compose, property, value, "session_timeout", NULL);
-        return;
-    }
-    compose_variable(service, property->name);
-    import_fact(compose->import, "session_timeout", NULL, property->source, "%s: %s",
-                property->name, value);
+    struct import *import = service->import;
+    import_note(import,
+                tr(import->language,
+                   "%s:%u: The model ignores %s, because the code at %s:%u replaces that setting.",
+                   "%s:%u: %s 설정은 %s:%u의 코드가 대체하므로 모델에 반영하지 않습니다."),
+                import_short_path(import, property->source.file), property->source.line,
+                property->name, import_short_path(import, code.file), code.line);
 }
 
 /* PostgreSQL's driver takes these timeouts in seconds, and the others in milliseconds. */
@@ -286,19 +267,22 @@ static void stack_check_tomcat(struct compose *compose, const struct compose_ser
 }
 
 /* Names the properties that change the real server, and that the model has a parameter for. */
-static void unread_properties_note(struct compose *compose, const struct compose_service *service)
+static void unread_properties_note(struct compose *compose, const struct compose_service *service,
+                                   const struct runtime_needs *needs)
 {
     static const char *const rows[][2] = {
         {"server.tomcat.keep-alive-timeout", "keepalive_timeout"},
         {"server.netty.idle-timeout", "keepalive_timeout"},
         {"server.tomcat.max-keep-alive-requests", "keepalive_requests"},
         {"server.tomcat.threads.max-queue-capacity", "queue"},
+        {"spring.session.timeout", "sessions"},
+        {"server.servlet.session.timeout", "sessions"},
         {"server.http2.enabled", "http"},
         {"server.ssl.key-store", "tls"},
         {"spring.kafka.producer.properties.delivery.timeout.ms", "delivery.timeout.ms"}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows && !service->is_worker; i++) {
         const struct property *property = properties_find(&service->spring->properties, rows[i][0]);
-        if (property)
+        if (property && !(needs->has_sessions && strcmp(rows[i][1], "sessions") == 0))
             import_note(
                 compose->import,
                 TR("%s:%u: %s was not imported. Set %s= to model it.",
@@ -361,25 +345,17 @@ static void spring_settings_import(struct compose *compose, const struct compose
         if (is_reactive && import_has(name, "tomcat"))
             continue;
         const struct property *property =
-            (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->is_worker)
-                ? boot_setting_find(compose, service, name, parameter, NULL)
-                : NULL;
+            service->is_worker ? NULL : boot_setting_find(compose, service, name, parameter, NULL);
         if (property && !(has_virtual_threads && strcmp(parameter, "maxThreads") == 0))
             runtime_property_apply(compose, service, settings, property, parameter,
                                    spring_settings[i].is_duration);
     }
     if (needs->has_cache && spring_feature(service, FEATURE_CACHE_HANDLER).file)
         component_settings_try(settings, "cache_error_handler", "yes");
-    if (needs->has_cache && !variables_find(&settings->values, "cache_ttl"))
-        import_assume_setting(
-            compose->import, "cache_ttl",
-            TR("cache_ttl=0s: %s sets no spring.cache.redis.time-to-live, so its cached values "
-               "are assumed never to expire.",
-               "cache_ttl=0s: %s에 spring.cache.redis.time-to-live 설정이 없으므로 캐시가 만료되지 "
-               "않는다고 가정합니다."),
-            compose->import->component);
+    if (needs->has_cache)
+        expiry_import_cache_ttl(compose, service, settings);
     if (needs->has_sessions)
-        session_timeout_import(compose, service, settings);
+        expiry_import_session_timeout(compose, service, settings);
     shutdown_default_apply(compose, service, settings);
     if (!is_reactive)
         stack_check_tomcat(compose, service);
@@ -387,7 +363,7 @@ static void spring_settings_import(struct compose *compose, const struct compose
         virtual_threads_apply(compose, service, settings, virtual_threads);
     server_port_import(service, settings);
     actuator_port_import(compose, service, settings);
-    unread_properties_note(compose, service);
+    unread_properties_note(compose, service, needs);
     source_transaction_facts_add(compose, service);
     circuit_breaker_suggest(compose, service, compose->import->component);
 }

@@ -27,6 +27,9 @@ void runtime_settings_import(struct compose *compose, const struct compose_servi
 void runtime_property_apply(struct compose *compose, const struct compose_service *service,
                             struct component_settings *settings, const struct property *property,
                             const char *parameter, bool is_duration);
+/* Notes that the code at this line takes the place of the property. */
+void runtime_note_overridden(const struct compose_service *service, const struct property *property,
+                             struct source_line code);
 /* Records that the property's value is unusable, so the fact `key` is unknown. */
 void runtime_report_unusable(struct compose *compose, const struct property *property,
                              const char *value, const char *key, const char *target);

@@ -3,6 +3,7 @@
  */
 #include "lab/tools/import/project/spring/timeouts.h"
 
+#include "lab/tools/import/project/compose/redis_roles.h"
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/clients.h"
@@ -131,9 +132,8 @@ static uint64_t default_timeout_record(struct compose *compose, const char *targ
 /* Spring Boot applies its properties only to its own connection factory. */
 static uint64_t factory_timeout_import(struct compose *compose,
                                        const struct compose_service *service, const char *target,
-                                       enum spring_feature feature)
+                                       enum spring_feature feature, struct source_line factory)
 {
-    const struct source_line factory = spring_feature(service, feature);
     const struct mentions *mentions = &service->spring->app.mentions;
     const bool is_jedis = feature == FEATURE_CUSTOM_JEDIS;
     const char *name = is_jedis ? "JedisConnectionFactory" : "LettuceConnectionFactory",
@@ -173,16 +173,20 @@ static uint64_t factory_timeout_import(struct compose *compose,
 }
 
 static uint64_t redis_code_timeout_import(struct compose *compose,
-                                          const struct compose_service *service, const char *target,
+                                          const struct compose_service *service,
+                                          const struct compose_service *redis,
                                           enum spring_feature feature)
 {
-    const struct source_line source = spring_feature(service, feature);
+    const char *target = redis->address;
+    bool is_own = false;
+    const struct source_line source =
+        redis_client_mention(compose, service, redis, feature, &is_own)->source;
     uint64_t timeout_ns = code_timeout_import(compose, service, target, source,
                                               "redistimeout|commandtimeout|redissontimeout");
-    if (mentions_count(service, feature, NULL) > 1 ||
-        (feature == FEATURE_REDIS_TIMEOUT &&
-         mentions_count(service, FEATURE_CUSTOM_LETTUCE, NULL) >
-             mentions_count(service, FEATURE_CUSTOM_LETTUCE, source.file)))
+    if (!is_own && (mentions_count(service, feature, NULL) > 1 ||
+                    (feature == FEATURE_REDIS_TIMEOUT &&
+                     mentions_count(service, FEATURE_CUSTOM_LETTUCE, NULL) >
+                         mentions_count(service, FEATURE_CUSTOM_LETTUCE, source.file))))
         import_unknown_fact(compose->import, FACT_TIMEOUT, target, source,
                             TR("this timeout may not apply to every Redis client of the app",
                                "이 타임아웃이 앱의 모든 Redis 클라이언트에 적용되는지 알 수 없음"));
@@ -194,9 +198,10 @@ static uint64_t redis_code_timeout_import(struct compose *compose,
 }
 
 static uint64_t redis_timeout_import(struct compose *compose, const struct compose_service *service,
-                                     const char *target, struct source_line source)
+                                     const struct compose_service *redis, struct source_line source)
 {
     const struct spring *spring = service->spring;
+    const char *target = redis->address;
     const bool is_redisson = uses_redisson(service);
     const struct source_line custom_redisson = spring_feature(service, FEATURE_CUSTOM_REDISSON);
     bool is_boot2 = spring->version != 0
@@ -211,14 +216,16 @@ static uint64_t redis_timeout_import(struct compose *compose, const struct compo
         import_unknown_fact(compose->import, FACT_TIMEOUT, target, lettuce,
                             TR("the app has connection factories of different libraries",
                                "앱에 서로 다른 라이브러리의 커넥션 팩토리가 있음"));
-    if (is_redisson && spring_feature(service, FEATURE_REDISSON_TIMEOUT).file)
-        return redis_code_timeout_import(compose, service, target, FEATURE_REDISSON_TIMEOUT);
-    if (!is_redisson && spring_feature(service, FEATURE_REDIS_TIMEOUT).file)
-        return redis_code_timeout_import(compose, service, target, FEATURE_REDIS_TIMEOUT);
+    const enum spring_feature setter =
+        is_redisson ? FEATURE_REDISSON_TIMEOUT : FEATURE_REDIS_TIMEOUT;
+    if (redis_client_line(compose, service, redis, setter).file)
+        return redis_code_timeout_import(compose, service, redis, setter);
     for (enum spring_feature feature = FEATURE_CUSTOM_LETTUCE; feature <= FEATURE_CUSTOM_JEDIS;
-         feature++)
-        if (!is_redisson && spring_feature(service, feature).file)
-            return factory_timeout_import(compose, service, target, feature);
+         feature++) {
+        const struct source_line factory = redis_client_line(compose, service, redis, feature);
+        if (!is_redisson && factory.file)
+            return factory_timeout_import(compose, service, target, feature, factory);
+    }
     uint64_t timeout_ns = property_timeout_import(
         compose, service, target,
         "singleServerConfig.timeout clusterServersConfig.timeout sentinelServersConfig.timeout");
@@ -239,19 +246,24 @@ static uint64_t redis_timeout_import(struct compose *compose, const struct compo
 
 /* The line that makes a call is better evidence than the address in a configuration file. */
 static void redis_usage_cite(struct compose *compose, const struct compose_service *service,
-                             const char *target)
+                             const struct compose_service *redis)
 {
-    const struct source_call *call = source_redis_call(compose, service);
-    const struct source_line template = spring_feature(service, FEATURE_REDIS_TEMPLATE),
-                             redisson = uses_redisson(service)
-                                            ? spring_feature(service, FEATURE_REDISSON)
-                                            : (struct source_line){0},
-                             hash = spring_feature(service, FEATURE_REDIS_HASH);
-    if (call && !spring_caches_in_redis(service) && !spring_keeps_sessions_in_redis(service))
+    const char *target = redis->address;
+    const unsigned roles = redis_roles(compose, service, redis);
+    const bool has_cache = (roles & ROLE_CACHE) && spring_caches_in_redis(service);
+    const bool has_sessions = (roles & ROLE_SESSIONS) && spring_keeps_sessions_in_redis(service);
+    const struct source_call *call = source_redis_call(compose, service, redis);
+    struct source_line template = {0}, redisson = {0}, hash = {0};
+    if (roles & ROLE_DATA) {
+        template = spring_feature(service, FEATURE_REDIS_TEMPLATE);
+        hash = spring_feature(service, FEATURE_REDIS_HASH);
+        if (uses_redisson(service))
+            redisson = spring_feature(service, FEATURE_REDISSON);
+    }
+    if (call && !has_cache && !has_sessions)
         source_request_check(compose, service, target, call);
     if (!template.file && !redisson.file && spring_feature(service, FEATURE_WEB).file &&
-        !spring_caches_in_redis(service) && !spring_keeps_sessions_in_redis(service) &&
-        !hash.file && !call)
+        !has_cache && !has_sessions && !hash.file && !call && !spring_limits_rate_in_redis(service))
         import_unknown_fact(
             compose->import, FACT_USER, target, (struct source_line){0},
             TR("no code that uses Redis was found", "Redis를 사용하는 코드를 찾지 못함"));
@@ -266,8 +278,7 @@ static void redis_usage_cite(struct compose *compose, const struct compose_servi
                     hash.file       ? "@RedisHash"
                     : template.file ? "RedisTemplate"
                                     : "RedissonClient");
-    else if (spring_caches_in_redis(service) &&
-             !spring_feature(service, FEATURE_CACHE_HANDLER).file)
+    else if (has_cache && !spring_feature(service, FEATURE_CACHE_HANDLER).file)
         import_fact(
             compose->import, FACT_CACHE_ERRORS, target, spring_feature(service, FEATURE_CACHEABLE),
             TR("@Cacheable without a CacheErrorHandler", "CacheErrorHandler 없는 @Cacheable"));
@@ -285,10 +296,10 @@ uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_servic
         return NO_TIMEOUT_NS;
     if (service->spring && target_service->type == PART_STORE) {
         timeout_ns = redis_timeout_import(
-            compose, service, target_service->address,
+            compose, service, target_service,
             spring_key_location(service, "springdataredishost|springredishost", source));
         redisson_retries_find(compose, service, source);
-        redis_usage_cite(compose, service, target_service->address);
+        redis_usage_cite(compose, service, target_service);
     } else if (service->spring && (target_service->type != PART_STAND_IN ||
                                    strcmp(target_service->name, EXTERNAL_API) == 0)) {
         timeout_ns = http_timeout_import(compose, service, target_service, source);
