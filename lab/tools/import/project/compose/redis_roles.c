@@ -4,6 +4,8 @@
  */
 #include "lab/tools/import/project/compose/redis_roles.h"
 
+#include <string.h>
+
 #include "lab/tools/import/project/compose/redis_addresses.h"
 #include "lab/tools/import/project/spring/clients.h"
 

@@ -222,6 +222,14 @@ static void gateway_redis_step_append(struct compose *compose,
                       service->name);
 }
 
+static void gateway_report_skipped(const struct compose *compose,
+                                   const struct compose_service *service, int index)
+{
+    calls_report_skipped(compose, service, &compose->services[index],
+                         "this call of a gateway is not simulated",
+                         "게이트웨이의 이 호출은 시뮬레이션하지 않습니다");
+}
+
 /* A gateway forwards each request to one service, so each service gets a route in place of a call.
  * Returns the timeout of these routes, or 0 if it is the default. */
 static uint64_t write_gateway_routes(struct compose *compose, struct compose_service *service,
@@ -237,6 +245,10 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
         return 0;
 
     const struct calls all = *calls;
+    if (all.cache >= 0)
+        gateway_report_skipped(compose, service, all.cache);
+    if (all.queue >= 0)
+        gateway_report_skipped(compose, service, all.queue);
     *calls = no_calls;
     calls->sessions = all.sessions;
     gateway_redis_step_append(compose, service, calls, &TEXT_CLEARED(step));
@@ -244,9 +256,7 @@ static uint64_t write_gateway_routes(struct compose *compose, struct compose_ser
         struct compose_service *dependency = &compose->services[all.indexes[j]];
         if (dependency->type != PART_SERVER) {
             if ((int)all.indexes[j] != calls->route_redis && (int)all.indexes[j] != all.sessions)
-                calls_report_skipped(compose, service, dependency,
-                                     "this call of a gateway is not simulated",
-                                     "게이트웨이의 이 호출은 시뮬레이션하지 않습니다");
+                gateway_report_skipped(compose, service, (int)all.indexes[j]);
             continue;
         }
         char route[PLAN_NAME_BYTES], full_name[PLAN_NAME_BYTES + 8];

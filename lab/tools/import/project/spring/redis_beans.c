@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/tools/import/project/source/scope.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 #include "sim/engine/ascii.h"
 
