@@ -146,6 +146,16 @@ static void roles_find(struct compose_service *app)
     if (has_other_data && !role_add_all(app, ROLE_DATA, BEAN_TEMPLATE))
         role_add(app, ROLE_DATA, &boot_bean);
     role_add_all(app, ROLE_BUS, BEAN_LISTENER_CONTAINER);
+
+    if (!spring_feature(app, FEATURE_REDISSON).file)
+        return;
+    role_add(app, ROLE_DATA, &boot_bean);
+    import_assume(app->import,
+                  TR("The address of Redisson in %s was not read, so it is assumed to use the "
+                     "default factory's server, and any Redis that no factory uses.",
+                     "%s의 Redisson 주소는 읽지 않았으므로 기본 팩토리의 서버와, 어느 팩토리도 "
+                     "쓰지 않는 Redis를 사용한다고 가정합니다."),
+                  app->name);
 }
 
 /* --- Servers --- */
@@ -349,9 +359,9 @@ unsigned redis_roles(const struct compose *compose, const struct compose_service
     for (uint32_t i = 0; i < app->spring->redis_count; i++)
         if (client_reaches(compose, &app->spring->redis[i], redis))
             roles |= app->spring->redis[i].roles;
-    /* Redisson has its own address, which may be that of any server. */
-    if (spring_feature(app, FEATURE_REDISSON).file)
-        roles |= ROLE_DATA;
+    /* A server that no factory reaches may be Redisson's. */
+    if (roles == 0 && spring_feature(app, FEATURE_REDISSON).file)
+        return ROLE_DATA;
     return roles;
 }
 
