@@ -87,7 +87,7 @@ static struct example examples[] = {
      {CONFIG_YML, DATABASE "a.host: one\nb.host: two\n", JAVA,
       TWO_FACTORIES QUALIFIED "RedissonClient locks; }", "compose.yaml", SERVICES("")},
      SHOP IMPORT,
-     "calls=db,one |cache=two|The address of Redisson in app was not read",
+     "calls=one,db |cache=two|The address of Redisson in app was not read",
      0},
     {"a qualifier that was not read",
      {CONFIG_YML, DATABASE "a.host: one\nb.host: two\n", JAVA,
