@@ -7,6 +7,7 @@
 #include "sim/net/deliveries.h"
 #include "sim/parts.h"
 #include "sim/pricing.h"
+#include "sim/net/tcp/tcp.h"
 #include "sim/probe/probe.h"
 #include "sim/server/server.h"
 #include "sim/client/client.h"
@@ -278,6 +279,17 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
         schedule_event(world, id, event);
 }
 
+/* A machine's own sockets belong to its kubelet, which gives them cookies, or to curl. */
+static void machine_socket(struct world *world, uint32_t machine, uint32_t socket,
+                           enum socket_event what)
+{
+    if (world->outside == NULL || world->outside->host_socket == NULL ||
+        tcp_cookie(world, socket, machine) != 0)
+        probe_socket(world, machine, socket, what);
+    else
+        world->outside->host_socket(world->outside->user, machine, socket, what);
+}
+
 const struct kind world_kind = {
     .name = "world",
     .state_bytes = sizeof(struct world_outages),
@@ -286,7 +298,7 @@ const struct kind world_kind = {
     .metrics = metrics,
     .metric_count = &(const unsigned){sizeof metrics / sizeof metrics[0]},
     .event = world_event,
-    .socket = probe_socket,
+    .socket = machine_socket,
     .report = &walls_report,
 };
 

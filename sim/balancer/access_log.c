@@ -3,6 +3,7 @@
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/forwarding.h"
+#include "sim/net/shell_request.h"
 
 struct access_ring {
     uint64_t count;
@@ -53,6 +54,13 @@ static struct access_entry *access_log_append(struct world *world, uint32_t id,
 void access_log_record(struct world *world, uint32_t id, const struct front *front, uint32_t status,
                        uint64_t body_bytes)
 {
+    /* curl adds the entry to the original world, once it knows the size of its page. */
+    struct shell_request *curl = shell_request_of(world, &front->request);
+    if (curl != NULL) {
+        curl->logged_status = status;
+        return;
+    }
+
     access_log_append(world, id,
                       (struct access_entry){.body_bytes = body_bytes,
                                             .address = (uint32_t)front->address,

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
-#include "sim/net/handshake.h"
+#include "sim/net/shell_request.h"
 
 static void error_log_append_upstream(struct text *text, const struct world *world, uint32_t id,
                                       uint32_t server)
@@ -46,8 +46,7 @@ static void error_log_append_context(struct text *text, const struct world *worl
 
 /* The lab's screens show a short line that names the server, and repeats are folded by it. */
 static void error_log_write(struct world *world, uint32_t id, const struct front *front,
-                            const struct access_log_entry *curl, enum log_severity severity,
-                            const char *reason, bool is_proxied)
+                            enum log_severity severity, const char *reason, bool is_proxied)
 {
     const struct balancer *balancer = balancer_of(world, id);
     struct text line = TEXT((char[200]){0});
@@ -64,8 +63,6 @@ static void error_log_write(struct world *world, uint32_t id, const struct front
 
     struct log_facts facts = {
         .severity = severity, .source = LOG_SOURCE_NGINX, .pid = nginx_worker_pid(world, id, 0)};
-    if (curl != NULL)
-        text_add(&line, " (curl)"); /* The users' failures must not count as its repeats. */
 
     uint64_t serial = front->serial;
     if (front->connection != 0)
@@ -77,19 +74,28 @@ static void error_log_write(struct world *world, uint32_t id, const struct front
     if ((route->flags & (HEAD_UNKNOWN_PATH | HEAD_PAGE_PATH)) != 0)
         own.forwarded_path = route->path;
 
+    struct shell_request *curl = shell_request_of(world, &front->request);
+    if (curl != NULL) {
+        own.method = curl->method;
+        own.host = curl->typed.head.host;
+        own.forwarded_path = curl->forwarded.path;
+        text_add(&TEXT_CLEARED(own.path), curl->typed.path);
+        text_add(&line, " (curl)"); /* The users' failures must not count as its repeats. */
+    }
+
     struct text full = TEXT((char[680]){0});
     text_printf(&full, "*%" PRIu64 " %s", serial, reason);
-    error_log_append_context(&full, world, id, front, curl != NULL ? curl : &own, is_proxied);
+    error_log_append_context(&full, world, id, front, &own, is_proxied);
     if (!balancer_is_tcp(world, id))
         facts.console_text = full.at;
-    if (curl != NULL)
-        component_log_with(world, id, facts, line.at);
-    else
+    if (curl == NULL)
         component_log_often_with(world, id, facts, line.at);
+    else if (shell_request_can_log(curl, world, id))
+        component_log_with(curl->original, id, facts, line.at);
 }
 
 void error_log_failure(struct world *world, uint32_t id, const struct front *front,
-                       const struct access_log_entry *curl, enum next_failure failure)
+                       enum next_failure failure)
 {
     static const char *const log_messages[] = {
         [FAILURE_REFUSED] =
@@ -110,19 +116,18 @@ void error_log_failure(struct world *world, uint32_t id, const struct front *fro
     else if ((front->flags & FRONT_BEGUN) != 0)
         reason = "upstream prematurely closed connection while reading upstream";
 
-    error_log_write(world, id, front, curl,
-                    failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR, reason, true);
+    error_log_write(world, id, front, failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR,
+                    reason, true);
 }
 
-void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
-                                 const struct access_log_entry *curl)
+void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front)
 {
-    error_log_write(world, id, front, curl, SEVERITY_ERROR,
+    error_log_write(world, id, front, SEVERITY_ERROR,
                     "no live upstreams while connecting to upstream", true);
 }
 
 void error_log_missing_file(struct world *world, uint32_t id, const struct front *front,
-                            const struct access_log_entry *curl, const char *file)
+                            const char *file)
 {
     if (file[0] == 0)
         return;
@@ -133,5 +138,5 @@ void error_log_missing_file(struct world *world, uint32_t id, const struct front
                     "\"%.140sindex.html\" is not found (2: No such file or directory)", file);
     else
         text_printf(&TEXT(reason), "open() \"%.140s\" failed (2: No such file or directory)", file);
-    error_log_write(world, id, front, curl, SEVERITY_ERROR, reason, false);
+    error_log_write(world, id, front, SEVERITY_ERROR, reason, false);
 }

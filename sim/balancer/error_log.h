@@ -5,13 +5,11 @@
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/nginx.h"
 
-/* `curl` is NULL for the request of a simulated user. */
 void error_log_failure(struct world *world, uint32_t id, const struct front *front,
-                       const struct access_log_entry *curl, enum next_failure failure);
-void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
-                                 const struct access_log_entry *curl);
+                       enum next_failure failure);
+void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front);
 /* Logs the file that a request without a proxy_pass has asked for, unless it is "". */
 void error_log_missing_file(struct world *world, uint32_t id, const struct front *front,
-                            const struct access_log_entry *curl, const char *file);
+                            const char *file);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/blocker.h"
+#include "sim/net/shell_request.h"
 
 void front_close(struct world *world, uint32_t id, uint32_t front)
 {
@@ -32,6 +33,11 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
             tcp_abort(world, f->socket, id);
         front_drop(world, id, front);
         return;
+    }
+    struct shell_request *curl = shell_request_of(world, &f->request);
+    if (curl != NULL) {
+        curl->responder = id;
+        curl->is_handshake = false;
     }
     b->responses_5xx += status >= 500;
     uint64_t body = http_error_body_bytes(status);

@@ -5,6 +5,8 @@
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/nginx_parameters.h"
+#include "sim/net/shell_request.h"
+#include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/ws.h"
 #include "sim/nginx_conf/nginx_conf.h"
 
@@ -231,9 +233,17 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
     return (missing & LOCATION_NO_WS) == 0;
 }
 
-bool forwarding_rewrite_head(const struct world *world, uint32_t id, uint32_t address,
-                             const char *path, struct request_head *head, struct text *target)
+COLD bool forwarding_rewrite_text(const struct world *world, uint32_t id,
+                                  struct shell_request *curl)
 {
+    const char *path = curl->typed.path;
+    struct request_head *head = &curl->forwarded.head;
+    struct text *target = &TEXT_CLEARED(curl->forwarded.path);
+    *head = curl->typed.head;
+
+    uint32_t address = tcp_address(world, component_at(world, id)->machine);
+    if (curl->uses_loopback)
+        address = TCP_LOOPBACK;
     if (balancer_of(world, id)->loaded_conf != 0)
         return forwarding_rewrite_by_conf(world, id, address, path, head, target);
 

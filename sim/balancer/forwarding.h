@@ -14,6 +14,7 @@
 
 struct nginx_conf;
 struct nginx_directive;
+struct shell_request;
 
 enum forwarded_host { FORWARDED_HOST_CLIENT, FORWARDED_HOST_OTHER, FORWARDED_HOST_INVALID };
 /* The choices of locations= are the combinations of these bits. */
@@ -52,9 +53,8 @@ const char *forwarding_ws_path(const struct world *world, uint32_t id);
 /* Changes a request into what the backend receives.  Returns false if no location proxies it, so
  * that the balancer responds with 404. */
 bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct message *request);
-/* Does the same for curl's request to an address.  It appends to `target` the path that the backend
- * receives, or the missing file if it returns false. */
-bool forwarding_rewrite_head(const struct world *world, uint32_t id, uint32_t address,
-                             const char *path, struct request_head *head, struct text *target);
+/* Does the same for curl's request.  If it returns false, the forwarded path is the missing file.
+ */
+bool forwarding_rewrite_text(const struct world *world, uint32_t id, struct shell_request *curl);
 
 #endif

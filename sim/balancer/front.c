@@ -21,6 +21,7 @@
 #include "sim/balancer/forwarding.h"
 #include "sim/net/address.h"
 #include "sim/net/payload.h"
+#include "sim/net/shell_request.h"
 #include "sim/net/tcp/tcp_tell.h"
 
 #define RETRY_WAIT_NS SECOND_NS /* at most; HAProxy: min(timeout connect, 1 s) */
@@ -111,7 +112,7 @@ COLD void front_drop(struct world *world, uint32_t id, uint32_t front)
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     /* nginx logs a WebSocket when it ends. The bytes of its frames are not counted. */
-    if (f->state == FRONT_TUNNEL && f->request.type == WS_UPGRADE)
+    if (f->state == FRONT_TUNNEL && !balancer_is_tcp(world, id))
         access_log_record(world, id, f, 101, 0);
     front_abandon_request(world, id, front);
     limits_leave(world, id, front);
@@ -328,6 +329,28 @@ void front_begin(struct world *world, uint32_t id, uint32_t front)
         cpu_run(world, id, cost_ns, BALANCER_EVENT_COST, &payload);
 }
 
+/* Prepares the request for the backend, and returns 0. Otherwise returns the status with which the
+ * balancer rejects it. */
+static uint32_t front_rewrite(struct world *world, uint32_t id, struct front *f)
+{
+    const struct balancer *b = balancer_of(world, id);
+    struct shell_request *curl = shell_request_of(world, &f->request);
+    if (curl == NULL) {
+        if (forwarding_rewrite_message(world, id, &f->request))
+            return 0;
+        error_log_missing_file(world, id, f,
+                               f->request.type == WS_UPGRADE ? b->handshake.path : b->page.path);
+        return 404;
+    }
+
+    if (b->nginx.is_active && curl->typed.head.has_invalid_host)
+        return 400;
+    if (forwarding_rewrite_text(world, id, curl))
+        return 0;
+    error_log_missing_file(world, id, f, curl->forwarded.path);
+    return 404;
+}
+
 void front_costed(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
@@ -336,11 +359,9 @@ void front_costed(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->state = FRONT_CHOOSES;
-    if (!balancer_is_tcp(world, id) && !forwarding_rewrite_message(world, id, &f->request)) {
-        const struct balancer *b = balancer_of(world, id);
-        error_log_missing_file(world, id, f, NULL,
-                               f->request.type == WS_UPGRADE ? b->handshake.path : b->page.path);
-        front_answer(world, id, front, 404, (f->flags & FRONT_LAST) != 0,
+    const uint32_t status = balancer_is_tcp(world, id) ? 0 : front_rewrite(world, id, f);
+    if (status != 0) {
+        front_answer(world, id, front, status, status == 400 || (f->flags & FRONT_LAST) != 0,
                      (struct failure_cause){REASON_ERROR, id});
         return;
     }

@@ -28,7 +28,7 @@ void next_no_live_upstreams(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     f->server = 0;
-    error_log_no_live_upstreams(world, id, f, NULL);
+    error_log_no_live_upstreams(world, id, f);
     front_fail(world, id, front, 502);
 }
 
@@ -57,17 +57,6 @@ static bool consume_upstream_try(const struct world *world, uint32_t id, struct 
     return true;
 }
 
-bool next_take_retry(const struct world *world, uint32_t id, struct front *f, uint32_t retry_case,
-                     bool sent)
-{
-    const struct balancer *b = balancer_of(world, id);
-    /* Without proxy_next_upstream, `retries` repeats only a failed connect. */
-    bool allowed = !sent;
-    if (b->nginx.next != 0)
-        allowed = retry_case != 0 && upstream_retry_is_allowed(b, f, retry_case, sent);
-    return allowed && consume_upstream_try(world, id, f);
-}
-
 static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
@@ -94,7 +83,7 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
     bool sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
     bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
 
-    error_log_failure(world, id, f, NULL, failure);
+    error_log_failure(world, id, f, failure);
     peer_note_failure(world, id, f);
 
     /* A failure on a reused connection uses up no retry, so a single server is tried again. */
@@ -110,7 +99,7 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
         front_fail(world, id, front, timed_out ? 504 : 502);
 }
 
-uint32_t next_case_for_status(uint32_t status)
+static uint32_t next_case_for_status(uint32_t status)
 {
     static const uint16_t statuses[] = {500, 502, 503, 504, 403, 404, 429};
     for (unsigned i = 0; i < sizeof statuses / sizeof *statuses; i++)
@@ -124,7 +113,8 @@ bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     uint32_t retry_case = next_case_for_status(status), back = f->back;
-    if (!next_take_retry(world, id, f, retry_case, true))
+    if (retry_case == 0 || !upstream_retry_is_allowed(b, f, retry_case, true) ||
+        !consume_upstream_try(world, id, f))
         return false;
     if (status != 403 && status != 404)
         peer_note_failure(world, id, f);

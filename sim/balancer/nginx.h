@@ -109,11 +109,6 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle);
 bool workers_check_files(struct world *world, uint32_t id, enum log_severity severity,
                          const char *failure);
 
-/* These return how many more the workers can open, or UINT64_MAX. An idle connection counts as
- * free, because nginx closes it to make room. */
-uint64_t workers_free_connections(const struct world *world, uint32_t id);
-uint64_t workers_free_files(const struct world *world, uint32_t id);
-
 #define NGINX_WORKER_PIDS 300u /* The workers' PIDs wrap around within their component's range. */
 /* The indexes after those of the current workers refer to older workers, newest first. */
 uint32_t nginx_worker_pid(const struct world *world, uint32_t id, uint32_t index);
@@ -142,12 +137,5 @@ void next_no_live_upstreams(struct world *world, uint32_t id,
                             uint32_t front); /* Responds with 502. */
 /* Returns the number of retries that a new request gets. */
 uint32_t next_retries(const struct world *world, uint32_t id);
-
-/* The console's curl follows the same rules with a request of its own. */
-struct front;
-uint32_t next_case_for_status(uint32_t status);
-/* Returns true, and uses up a try, if the request goes on to another server. */
-bool next_take_retry(const struct world *world, uint32_t id, struct front *f, uint32_t retry_case,
-                     bool sent);
 
 #endif

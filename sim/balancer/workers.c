@@ -79,7 +79,7 @@ bool workers_make_room(struct world *world, uint32_t id)
     return workers.used < workers.limit;
 }
 
-uint64_t workers_free_files(const struct world *world, uint32_t id)
+static uint64_t workers_free_files(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     const uint64_t reserved = WORKER_RESERVED_FILES * balancer_worker_count(world, id);
@@ -96,15 +96,6 @@ bool workers_check_files(struct world *world, uint32_t id, enum log_severity sev
         return true;
     nginx_log_error(world, id, severity, failure);
     return false;
-}
-
-uint64_t workers_free_connections(const struct world *world, uint32_t id)
-{
-    const struct balancer_workers workers = balancer_workers_of(world, id);
-    const uint64_t busy = workers.used - balancer_of(world, id)->nginx.idle_count;
-    if (workers.limit == 0)
-        return UINT64_MAX;
-    return busy < workers.limit ? workers.limit - busy : 0;
 }
 
 uint32_t nginx_worker_pid(const struct world *world, uint32_t id, uint32_t index)

@@ -76,8 +76,6 @@ static void fail_connection_not_available(struct world *world, uint32_t id, uint
 
 void checkout_time_out(struct world *world, uint32_t id, uint32_t call)
 {
-    struct sql_pool *p = sql_pool_at(world, id, pool_call_at(world, id, call)->pool);
-    p->recent_timeouts = p->recent_timeouts << 1 | 1;
     checkout_dequeue(world, id, call);
     fail_connection_not_available(world, id, call);
 }
@@ -98,7 +96,6 @@ static void assign_to_first_waiter(struct world *world, uint32_t id, struct sql_
                                    uint32_t connection)
 {
     uint32_t call = p->waiting.first;
-    p->recent_timeouts <<= 1;
     checkout_dequeue(world, id, call);
     pool_call_at(world, id, call)->state = CALL_HAS_CONNECTION;
     pool_call_at(world, id, call)->connection = connection;

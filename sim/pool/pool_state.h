@@ -81,8 +81,6 @@ struct sql_pool {
     uint32_t pending_adds; /* The number of connections requested from the adder. */
     uint32_t dialect;      /* The last known dialect of the database. */
     uint32_t started;      /* 1 once the pool has opened a connection. */
-    /* A bit for each of the last 64 checkouts, which is set if it timed out. */
-    uint64_t recent_timeouts;
     uint64_t backoff_ns;
     struct pool_limit max_lifetime, keepalive, leak_threshold,
         idle_timeout; /* The effective time settings. */

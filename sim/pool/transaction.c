@@ -37,10 +37,17 @@ uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_reques
     bool is_validation = request->op == POOL_VALIDATE,
          is_write = request->op != POOL_SELECT && !is_validation;
     bool has_pause = pool_setting(world, id, POOL_IN_TRANSACTION) != 0;
+
+    /* A health check also uses the pool of a database that only routes name. */
+    uint32_t pool = pools->named != 0;
+    if (request->database != NULL && is_validation)
+        pool = pool_require(world, id, request->database);
+    else if (request->database != NULL)
+        pool = pool_for_name(world, id, request->database);
+
     const struct pool_call call = {
         .caller = request->caller,
-        .pool = request->database != NULL ? pool_for_name(world, id, request->database)
-                                          : pools->named != 0,
+        .pool = pool,
         .op = (uint8_t)request->op,
         .tracks_write = is_write && request->write == 0,
         .has_key = request->has_key || is_validation,

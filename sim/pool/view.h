@@ -36,11 +36,6 @@ bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool
  * cursor value. Returns false at the end. */
 bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *cursor,
                             struct pool_connection_status *status);
-/* How long a new caller would wait for a connection to this database, judged by the pool's state;
- * TIME_NEVER if it would get none.  *timeout_ns becomes connectionTimeout. In a queue, the caller
- * times out as often as the latest ones have, which is drawn from `random`. */
-uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *name,
-                            struct stream *random, uint64_t *timeout_ns);
 /* Appends each pool that has a size limit. */
 void pools_resources(struct world *world, uint32_t id, struct resource_list *list);
 

@@ -227,15 +227,6 @@ bool evict_for_room(struct world *world, uint32_t id)
     return true;
 }
 
-bool evict_is_out_of_room(const struct world *world, uint32_t id)
-{
-    const struct store *store = store_at(world, id);
-    const uint64_t max_bytes = parameter_get(world, id, STORE_MAXMEMORY);
-    return max_bytes != 0 && store->repl.master == 0 &&
-           used_memory(world, id) - memory_not_evicted(world, id) > max_bytes &&
-           !evict_has_candidates(store, parameter_get(world, id, STORE_MAXMEMORY_POLICY));
-}
-
 void evict_lowered(struct world *world, uint32_t id)
 {
     uint64_t most = parameter_get(world, id, STORE_MAXMEMORY);

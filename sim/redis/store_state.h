@@ -506,9 +506,7 @@ uint64_t fork_ns(const struct world *world, uint32_t id);
 /* --- evict.c, expire.c ------------------------------------------------------------------------ */
 uint64_t memory_not_evicted(const struct world *world, uint32_t id); /* maxmemory leaves it out */
 bool evict_for_room(struct world *world, uint32_t id);               /* false: no room: -OOM */
-/* Returns whether maxmemory is exceeded and the policy has no key to evict. */
-bool evict_is_out_of_room(const struct world *world, uint32_t id);
-void evict_lowered(struct world *world, uint32_t id); /* maxmemory was set */
+void evict_lowered(struct world *world, uint32_t id);                /* maxmemory was set */
 void expire_cycle(struct world *world, uint32_t id);
 void expire_all(struct world *world, uint32_t id);
 

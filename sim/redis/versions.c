@@ -133,10 +133,3 @@ bool store_peek_number(struct world *world, uint32_t id, const char *name, int64
     const struct key_row *row = peek_key_row(world, id, name, &keys);
     return row != NULL && key_number(world, keys, row, number);
 }
-
-bool redis_peek_expirable(struct world *world, uint32_t id, const char *name, bool nx)
-{
-    const struct keyspace *keys;
-    const struct key_row *row = peek_key_row(world, id, name, &keys);
-    return row != NULL && !(nx && (row->use & KEY_EXPIRES) != 0);
-}

@@ -30,7 +30,4 @@ bool key_version_is_replaced(const struct world *world, const struct key_version
 
 bool store_read_stale_keys(struct world *world, uint32_t id, struct value *value);
 
-/* Returns true if PEXPIRE, with or without NX, would set the key's TTL. It changes nothing. */
-bool redis_peek_expirable(struct world *world, uint32_t id, const char *name, bool nx);
-
 #endif

@@ -204,10 +204,6 @@ struct server {
     uint64_t queued;       /* requests that wait for a thread or their loop */
     struct busy_time thread_time;
     uint64_t accepted_before, requests_before; /* of earlier lives: stub_status counts this one */
-    struct last_answer {
-        uint64_t at_ns, took_ns, status; /* 0: there was none */
-        uint64_t timed_out;              /* Its route failed with `timeout`. */
-    } last_answer;                       /* to a request for the usual page: curl is told of it */
     struct histogram latency;
     struct stream services;
     struct rows channels, jobs, audiences, kept, vehicles;

@@ -1,35 +1,24 @@
 /* Implements curl 7.88. */
-#include "sim/shell_tools/internal.h"
+#include "sim/shell_tools/http_client.h"
 
-#include "sim/net/http.h"
+#include "sim/engine/minmax.h"
 #include "sim/server/server.h"
 
 #define CONNECT_TIMEOUT_NS (300 * SECOND_NS)
-
-struct curl_connection {
-    char host[NAME_BYTES];
-    uint64_t port, requests;
-    uint32_t listener; /* This is 0 once the connection is closed. */
-    uint32_t address;
-    unsigned number;
-};
-
-/* The connections of one command, which later URLs reuse. */
-struct curl_cache {
-    struct curl_connection connections[COMMAND_WORDS];
-    unsigned count;
-};
+#define EXIT_INTERRUPTED   130
 
 struct transfer {
     const struct shell_options *options;
-    struct curl_connection *connection;
+    struct http_client *client;
+    struct http_client_connection *connection;
     bool discards_body, is_interrupted;
     uint64_t new_connections, body_bytes;
     char host[NAME_BYTES], authority[NAME_BYTES + 8];
     const char *path;
-    uint64_t port, max_time_ns, connect_timeout_ns, connected_ns;
+    uint64_t port, max_time_ns, connect_timeout_ns;
+    uint64_t start_ns;                 /* This is a time of the client's copy of the world. */
+    uint64_t connected_ns, elapsed_ns; /* These count from the start. */
     bool secure;
-    struct probe probe;
     uint32_t status;
 };
 
@@ -44,7 +33,8 @@ static bool parse_url(const char *url, struct transfer *transfer)
     transfer->port = transfer->secure ? 443 : 80;
     return host.used != 0 && !host.cut && !authority.cut &&
            (host.used == authority.used ||
-            shell_parse_number(transfer->authority + host.used + 1, 65535, &transfer->port));
+            shell_parse_number(transfer->authority + host.used + 1, 65535, &transfer->port)) &&
+           transfer->port != 0;
 }
 
 static bool curl_has_option(const struct transfer *transfer, unsigned char letter)
@@ -72,52 +62,128 @@ static void curl_print_error(const struct shell_run *run, const struct transfer 
         SAY(run->text, "curl: ({}) {}\n", N(code), W(message));
 }
 
-/* Connects and returns the listening component, or 0. A connection failure is printed.
- * *simulated is false if the listener is not a component, such as sshd. */
-static uint32_t curl_connect(const struct shell_run *run, struct transfer *transfer,
-                             bool *simulated)
+static uint64_t curl_deadline_ns(const struct transfer *transfer, uint64_t timeout_ns)
 {
-    char buffer[200];
-    struct text message = TEXT(buffer);
-    struct shell_host host;
-    uint32_t id;
-    if (!probe_resolve(run->world, run->machine, transfer->host, &host)) {
-        SAY(&message, "Could not resolve host: {}", W(transfer->host));
-        curl_print_error(run, transfer, 6, buffer);
-        return 0;
-    }
-    transfer->connection->address = host.address;
-    /* In the simulator, TLS and plain HTTP share one port. */
-    uint64_t port = transfer->port;
-    if (port == 443 && (host.component == 0 || component_port(run->world, host.component) != 443))
-        port = 80;
-    enum probe_result result = probe_connect(&transfer->probe, run->machine, &host, port,
-                                             transfer->connect_timeout_ns, &id);
-    if (result == PROBE_OPEN && id != 0 && transfer->port == 443 &&
-        component_at(run->world, id)->kind == KIND_SERVER &&
-        parameter_get(run->world, id, SERVER_TLS) == 0)
-        result = PROBE_REFUSED;
-    *simulated = result != PROBE_OPEN || id != 0;
-    if (curl_has_option(transfer, 'v') && *simulated)
-        SAY(run->text,
-            result == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#{})\n"
-                                 : "*   Trying {a}:{}...\n",
-            N(host.address), N(transfer->port), W(transfer->host), N(host.address),
-            N(transfer->port), N(transfer->connection->number));
-    if (result == PROBE_OPEN)
-        return id;
-    if (transfer->probe.elapsed_ns >= transfer->connect_timeout_ns) {
-        SAY(&message, "Connection timed out after {} milliseconds",
-            N(transfer->probe.elapsed_ns / MS_NS));
+    return timeout_ns == TIME_NEVER ? TIME_NEVER : transfer->start_ns + timeout_ns;
+}
+
+/* Shows that the user has pressed Ctrl-C. */
+static void curl_interrupt(const struct shell_run *run, struct transfer *transfer)
+{
+    text_add(run->text, "^C\n");
+    run->error->exit_status = EXIT_INTERRUPTED;
+    transfer->is_interrupted = true;
+}
+
+static const char *curl_strerror(enum tcp_failure failure)
+{
+    static const char *const messages[] = {
+        [TCP_FINE] = "Connection reset by peer",  [TCP_REFUSED] = "Connection refused",
+        [TCP_TIMED_OUT] = "Connection timed out", [TCP_RESET_BY_PEER] = "Connection reset by peer",
+        [TCP_LOCAL_POWER] = "Network is down",    [TCP_NO_PORT] = "Cannot assign requested address",
+        [TCP_NO_ROUTE] = "No route to host"};
+    return messages[failure];
+}
+
+static void curl_print_connect_error(const struct shell_run *run, struct transfer *transfer,
+                                     enum http_result result)
+{
+    const struct http_client_connection *connection = transfer->connection;
+    char message[200];
+    if (result == HTTP_INTERRUPTED) {
+        curl_interrupt(run, transfer);
+    } else if (result == HTTP_TIMED_OUT) {
+        SAY(&TEXT(message), "Connection timed out after {} milliseconds",
+            N(transfer->elapsed_ns / MS_NS));
+        curl_print_error(run, transfer, 28, message);
+    } else if (connection->response.type == HTTP_RESPONSE) {
+        curl_print_error(run, transfer, 35,
+                         "OpenSSL/3.0.11: error:0A00010B:SSL routines::wrong version number");
     } else {
         if (curl_has_option(transfer, 'v'))
-            SAY(run->text, "* connect to {a} port {} failed: {}\n", N(host.address),
-                N(transfer->port), W(probe_strerror(result)));
-        SAY(&message, "Failed to connect to {} port {} after {} ms: Couldn't connect to server",
-            W(transfer->host), N(transfer->port), N(transfer->probe.elapsed_ns / MS_NS));
+            SAY(run->text, "* connect to {a} port {} failed: {}\n", N(connection->address),
+                N(transfer->port), W(curl_strerror(connection->failure)));
+        SAY(&TEXT(message),
+            "Failed to connect to {} port {} after {} ms: Couldn't connect to server",
+            W(transfer->host), N(transfer->port), N(transfer->elapsed_ns / MS_NS));
+        curl_print_error(run, transfer, connection->failure == TCP_TIMED_OUT ? 28 : 7, message);
     }
-    curl_print_error(run, transfer, result == PROBE_TIMED_OUT ? 28 : 7, buffer);
-    return 0;
+}
+
+/* Prometheus, sshd, the exporter and unused addresses have no sockets in the simulator, so they are
+ * probed as by nc. */
+static enum http_result curl_probe(const struct shell_run *run, struct transfer *transfer,
+                                   const struct shell_host *host, uint64_t port)
+{
+    struct probe probe = probe_begin(run);
+    const enum probe_result result =
+        probe_connect(&probe, run->machine, host, port, transfer->connect_timeout_ns,
+                      &transfer->connection->listener);
+    transfer->elapsed_ns = probe.elapsed_ns;
+    if (result == PROBE_OPEN)
+        return HTTP_DONE;
+    if (probe.elapsed_ns >= transfer->connect_timeout_ns)
+        return HTTP_TIMED_OUT;
+
+    static const enum tcp_failure failures[] = {[PROBE_REFUSED] = TCP_REFUSED,
+                                                [PROBE_NO_ROUTE] = TCP_NO_ROUTE,
+                                                [PROBE_TIMED_OUT] = TCP_TIMED_OUT};
+    transfer->connection->failure = failures[result];
+    return HTTP_FAILED;
+}
+
+/* In the simulator, TLS and plain HTTP share one port. */
+static uint64_t curl_simulated_port(const struct world *world, const struct shell_host *host,
+                                    uint64_t port)
+{
+    if (port != 443 || probe_find_listener(world, host, port) != 0)
+        return port;
+
+    const uint32_t id = probe_find_listener(world, host, 80);
+    if (component_at(world, id)->kind == KIND_SERVER && parameter_get(world, id, SERVER_TLS) == 0)
+        return port;
+    return 80;
+}
+
+/* Returns false after it has printed why there is no connection. */
+static bool curl_connect(const struct shell_run *run, struct transfer *transfer)
+{
+    const struct world *world = transfer->client->world;
+    struct http_client_connection *connection = transfer->connection;
+    struct shell_host host;
+    if (!probe_resolve(world, run->machine, transfer->host, &host)) {
+        char message[200];
+        SAY(&TEXT(message), "Could not resolve host: {}", W(transfer->host));
+        curl_print_error(run, transfer, 6, message);
+        return false;
+    }
+
+    const uint64_t port = curl_simulated_port(world, &host, transfer->port);
+    const unsigned kind = component_at(world, probe_find_listener(world, &host, port))->kind;
+    enum http_result result;
+    connection->address = host.address;
+    if (transfer->secure && (kind == KIND_SERVER || kind == KIND_BALANCER))
+        connection->tls = TLS_1_3;
+    if (host.machine == 0 || kind == KIND_MONITOR || port == 22 || port == TCP_EXPORTER_PORT) {
+        result = curl_probe(run, transfer, &host, port);
+    } else {
+        result = http_client_connect(transfer->client, connection, &host, port,
+                                     curl_deadline_ns(transfer, transfer->connect_timeout_ns));
+        transfer->elapsed_ns = world->now_ns - transfer->start_ns;
+    }
+
+    if (curl_has_option(transfer, 'v'))
+        SAY(run->text, "*   Trying {a}:{}...\n", N(host.address), N(transfer->port));
+    if (result != HTTP_DONE) {
+        curl_print_connect_error(run, transfer, result);
+        return false;
+    }
+    if (curl_has_option(transfer, 'v'))
+        SAY(run->text, "* Connected to {} ({a}) port {} (#{})\n", W(transfer->host),
+            N(host.address), N(transfer->port), N(connection->number));
+    transfer->new_connections = 1;
+    transfer->connected_ns = transfer->elapsed_ns;
+    return true;
 }
 
 static void curl_print_lines(struct text *text, const char *prefix, const char *lines)
@@ -141,7 +207,7 @@ static void curl_print_response(const struct shell_run *run, struct transfer *tr
         char message[64];
         SAY(&TEXT(message), "The requested URL returned error: {}", N(transfer->status));
         curl_print_error(run, transfer, 22, message);
-        transfer->connection->listener = 0;
+        transfer->connection->response.flags |= HTTP_FLAG_CLOSE; /* curl drops the connection. */
         return;
     }
 
@@ -151,7 +217,7 @@ static void curl_print_response(const struct shell_run *run, struct transfer *tr
         curl_print_lines(run->text, "", page->body);
     if (!curl_has_option(transfer, 'v') || transfer->status == 101)
         return;
-    if (page->keeps_connection)
+    if (!page->announces_close)
         SAY(run->text, "* Connection #{} to host {} left intact\n", N(transfer->connection->number),
             W(transfer->host));
     else
@@ -174,9 +240,9 @@ static const char *curl_header(const struct transfer *transfer, const char *name
 }
 
 static void curl_print_request(struct text *text, const struct transfer *transfer,
-                               const struct probe_request *request)
+                               const char *method, const struct request_text *request)
 {
-    SAY(text, "> {} {} HTTP/1.1\n", W(request->method), W(request->path));
+    SAY(text, "> {} {} HTTP/1.1\n", W(method), W(request->path));
     if (!request->head.has_invalid_host)
         SAY(text, "> Host: {}\n", W(request->head.host));
     if (curl_header(transfer, "User-Agent", NULL) == NULL)
@@ -195,42 +261,19 @@ static void curl_print_request(struct text *text, const struct transfer *transfe
     text_add(text, "> \n");
 }
 
-/* The path /issue requests the route `issue`. Any other path gets the server's own route. */
-static uint32_t route_of_path(const struct world *world, const char *path)
+static const char *curl_method(const struct transfer *transfer)
 {
-    char name[NAME_BYTES];
-    text_printf(&TEXT(name), "%.*s", (int)strcspn(path + 1, "/?"), path + 1);
-    const uint32_t id = component_find(world, name);
-    return id != 0 && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
-}
-
-void probe_request_set_path(struct probe_request *request, const char *path)
-{
-    request->path = path;
-    request->route = route_of_path(request->probe->world, path);
-    request->flags = 0;
-    request->is_unknown_path = false;
-    if (request->route == 0 && strstr(path, "health") != NULL)
-        request->flags = http_path_flags(path);
-    else
-        request->is_unknown_path = request->route == 0 && strcspn(path + 1, "?") != 0;
-}
-
-static struct probe_request curl_build_request(struct transfer *transfer)
-{
-    struct probe_request request = {.probe = &transfer->probe,
-                                    .address = transfer->connection->address,
-                                    .method = "GET",
-                                    .deadline_ns = transfer->max_time_ns,
-                                    .earlier_requests = transfer->connection->requests++};
     if (curl_has_option(transfer, 'X'))
-        request.method = transfer->options->values['X'];
-    else if (curl_has_option(transfer, 'I'))
-        request.method = "HEAD";
-    else if (curl_has_option(transfer, 'd'))
-        request.method = "POST";
+        return transfer->options->values['X'];
+    if (curl_has_option(transfer, 'I'))
+        return "HEAD";
+    return curl_has_option(transfer, 'd') ? "POST" : "GET";
+}
 
-    probe_request_set_path(&request, transfer->path);
+static struct request_text curl_build_request(const struct transfer *transfer)
+{
+    struct request_text request = {0};
+    text_add(&TEXT(request.path), transfer->path);
     text_add(&TEXT(request.head.host), curl_header(transfer, "Host", transfer->authority));
     text_add(&TEXT(request.head.origin), curl_header(transfer, "Origin", ""));
     text_add(&TEXT(request.head.upgrade), curl_header(transfer, "Upgrade", ""));
@@ -247,43 +290,57 @@ static void curl_time_out(const struct shell_run *run, struct transfer *transfer
 {
     char message[96];
     if (transfer->max_time_ns == TIME_NEVER) {
-        text_add(run->text, "^C\n");
-        transfer->is_interrupted = true;
+        curl_interrupt(run, transfer);
         return;
     }
 
-    transfer->probe.elapsed_ns = transfer->max_time_ns;
+    transfer->elapsed_ns = transfer->max_time_ns;
     SAY(&TEXT(message), "Operation timed out after {} milliseconds with 0 bytes received",
         N(transfer->max_time_ns / MS_NS));
     curl_print_error(run, transfer, 28, message);
 }
 
-static void curl_send_request(const struct shell_run *run, struct transfer *transfer, uint32_t id)
+static void curl_print_receive_error(const struct shell_run *run, const struct transfer *transfer)
 {
-    struct probe_request request = curl_build_request(transfer);
-    transfer->connected_ns = transfer->probe.elapsed_ns;
-    transfer->connection->listener = 0;
-    if (curl_has_option(transfer, 'v'))
-        curl_print_request(run->text, transfer, &request);
-
-    const struct probe_response response = probe_http_request(&request, run->machine, id);
-    if (response.status == STATUS_SILENT || transfer->probe.elapsed_ns >= transfer->max_time_ns) {
-        curl_time_out(run, transfer);
-        return;
-    }
-    if (response.status == STATUS_CLOSED) {
+    const struct http_client_connection *connection = transfer->connection;
+    char message[96];
+    if (connection->failure != TCP_FINE) {
+        SAY(&TEXT(message), "Recv failure: {}", W(curl_strerror(connection->failure)));
+        curl_print_error(run, transfer, 56, message);
+    } else if (connection->response.type != 0) {
+        curl_print_error(run, transfer, 18, "transfer closed with outstanding read data remaining");
+    } else {
         curl_print_error(run, transfer, 52, "Empty reply from server");
-        return;
     }
+}
 
-    struct http_page page;
-    http_page_render(&page, &request, id, response);
-    transfer->status = response.status;
-    if (page.keeps_connection)
-        transfer->connection->listener = id;
-    curl_print_response(run, transfer, &page);
-    if (response.status == 101)
+static void curl_send_request(const struct shell_run *run, struct transfer *transfer)
+{
+    struct http_client *client = transfer->client;
+    const struct request_text request = curl_build_request(transfer);
+    const char *method = curl_method(transfer);
+    if (curl_has_option(transfer, 'v'))
+        curl_print_request(run->text, transfer, method, &request);
+
+    const enum http_result result =
+        http_client_request(client, transfer->connection, method, &request,
+                            curl_deadline_ns(transfer, transfer->max_time_ns));
+    transfer->elapsed_ns = client->world->now_ns - transfer->start_ns;
+    transfer->status = transfer->connection->response.http.status;
+
+    struct http_page page = {0};
+    if (result == HTTP_DONE) {
+        http_page_render(&page, client, transfer->connection);
+        curl_print_response(run, transfer, &page);
+    }
+    if (result == HTTP_FAILED)
+        curl_print_receive_error(run, transfer);
+    else if (result == HTTP_INTERRUPTED)
+        curl_interrupt(run, transfer);
+    else if (result == HTTP_TIMED_OUT || transfer->status == 101)
         curl_time_out(run, transfer);
+    http_client_finish(client, transfer->connection,
+                       str_equals(method, "HEAD") ? 0 : strlen(page.body));
 }
 
 /* Serves the Prometheus pages that contain no metrics. Metrics are read with `print`. Returns
@@ -297,9 +354,8 @@ static bool curl_request_prometheus(const struct shell_run *run, struct transfer
                                  : "Prometheus Server is Ready.\n";
     if (!home && !healthy && !str_equals(transfer->path, "/-/ready"))
         return false;
-    transfer->connected_ns = transfer->probe.elapsed_ns;
-    if (component_at(run->world, id)->paused) {
-        text_add(run->text, "^C\n");
+    if (component_at(transfer->client->world, id)->paused) {
+        curl_time_out(run, transfer);
         return true;
     }
     transfer->status = home ? 302 : 200;
@@ -318,7 +374,7 @@ static void append_write_out(struct text *text, const struct transfer *transfer,
         uint64_t value;
     } rows[] = {{"%{http_code}", "{03}", transfer->status},
                 {"%{response_code}", "{03}", transfer->status},
-                {"%{time_total}", "{.6}", transfer->probe.elapsed_ns / US_NS},
+                {"%{time_total}", "{.6}", transfer->elapsed_ns / US_NS},
                 {"%{time_connect}", "{.6}", transfer->connected_ns / US_NS},
                 {"%{num_connects}", "{}", transfer->new_connections},
                 {"%{size_download}", "{}", transfer->body_bytes},
@@ -339,52 +395,56 @@ static void append_write_out(struct text *text, const struct transfer *transfer,
     }
 }
 
-/* Returns an open connection to the URL's host, or else a new entry of the cache. */
-static struct curl_connection *curl_find_connection(struct curl_cache *cache,
-                                                    const struct transfer *transfer)
-{
-    struct curl_connection *connection = cache->connections;
-    for (; connection < cache->connections + cache->count; connection++)
-        if (connection->listener != 0 && connection->port == transfer->port &&
-            str_equals(connection->host, transfer->host))
-            return connection;
-
-    *connection = (struct curl_connection){.port = transfer->port, .number = cache->count++};
-    text_add(&TEXT(connection->host), transfer->host);
-    return connection;
-}
-
 /* Requests one URL. Returns false if the program at that address is not simulated. */
 static bool curl_transfer(const struct shell_run *run, struct transfer *transfer)
 {
-    bool simulated = true;
-    uint32_t id = transfer->connection->listener;
+    struct http_client_connection *connection =
+        http_client_find(transfer->client, transfer->host, transfer->port);
+    transfer->connection = connection;
+    transfer->start_ns = transfer->client->world->now_ns;
     run->error->exit_status = 0;
-    if (id == 0) {
-        id = curl_connect(run, transfer, &simulated);
-        transfer->new_connections = id != 0;
-    } else if (curl_has_option(transfer, 'v')) {
-        SAY(run->text, "* Re-using existing connection #{} with host {}\n",
-            N(transfer->connection->number), W(transfer->host));
+    if (connection->socket != 0 && curl_has_option(transfer, 'v'))
+        SAY(run->text, "* Re-using existing connection #{} with host {}\n", N(connection->number),
+            W(transfer->host));
+
+    if (connection->socket != 0 || curl_connect(run, transfer)) {
+        if (connection->is_ready)
+            curl_send_request(run, transfer);
+        else if (component_at(transfer->client->world, connection->listener)->kind !=
+                     KIND_MONITOR ||
+                 !curl_request_prometheus(run, transfer, connection->listener))
+            return false;
     }
 
-    if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
-        simulated = curl_request_prometheus(run, transfer, id);
-    else if (id != 0)
-        curl_send_request(run, transfer, id);
-
-    if (curl_has_option(transfer, 'w') && simulated && !transfer->is_interrupted)
+    if (curl_has_option(transfer, 'w') && !transfer->is_interrupted)
         append_write_out(run->text, transfer, transfer->options->values['w']);
-    return simulated;
+    return true;
+}
+
+static bool curl_transfer_all(const struct shell_run *run, const struct transfer *common)
+{
+    const struct shell_options *options = common->options;
+    for (unsigned i = 0; i < options->operand_count; i++) {
+        struct transfer transfer = *common;
+        const char *output = curl_option_at(options, 'o', i); /* Each -o applies to one URL. */
+        transfer.discards_body = output != NULL && !str_equals(output, "-");
+        if (!parse_url(options->operands[i], &transfer) || !curl_transfer(run, &transfer))
+            return false;
+        run->error->elapsed_ns += transfer.elapsed_ns;
+        if (transfer.is_interrupted)
+            break;
+    }
+    return true;
 }
 
 bool shell_curl(const struct shell_run *run)
 {
     struct shell_options options;
+    struct http_client client;
     struct transfer common = {.options = &options,
+                              .client = &client,
                               .max_time_ns = TIME_NEVER,
-                              .connect_timeout_ns = CONNECT_TIMEOUT_NS,
-                              .probe = probe_begin(run)};
+                              .connect_timeout_ns = CONNECT_TIMEOUT_NS};
     if (!shell_parse_options(
             run->words, "viIsSfkLN14m:w:o:H:T:X:d:",
             "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
@@ -395,25 +455,14 @@ bool shell_curl(const struct shell_run *run)
         !shell_parse_seconds(options.values['m'], &common.max_time_ns) ||
         !shell_parse_seconds(options.values['T'], &common.connect_timeout_ns))
         return false;
-    if (common.max_time_ns < common.connect_timeout_ns)
-        common.connect_timeout_ns = common.max_time_ns;
+    common.connect_timeout_ns = min_u64(common.connect_timeout_ns, common.max_time_ns);
+    if (!http_client_open(&client, run))
+        return false;
 
-    struct curl_cache cache = {0};
-    for (unsigned i = 0; i < options.operand_count; i++) {
-        struct transfer transfer = common;
-        const char *output = curl_option_at(&options, 'o', i); /* Each -o applies to one URL. */
-        transfer.discards_body = output != NULL && !str_equals(output, "-");
-        if (!parse_url(options.operands[i], &transfer))
-            return false;
-        transfer.connection = curl_find_connection(&cache, &transfer);
-        if (!curl_transfer(run, &transfer))
-            return false;
-        if (transfer.probe.elapsed_ns != TIME_NEVER)
-            run->error->elapsed_ns += transfer.probe.elapsed_ns;
-        if (transfer.is_interrupted)
-            break;
-        common.probe.random = transfer.probe.random;
-    }
+    const bool is_supported = curl_transfer_all(run, &common);
+    http_client_close(&client);
+    if (!is_supported)
+        return false;
 
     if (run->text->used != 0 && run->text->at[run->text->used - 1] != '\n')
         text_add_char(run->text, '\n');

@@ -1,8 +1,9 @@
-/* Renders the headers and body of a predicted response, as nginx, HAProxy or an app sends them. */
-#include "sim/shell_tools/internal.h"
+/* Renders the headers and body of the response to curl, as nginx, HAProxy or an app does. */
+#include "sim/shell_tools/http_client.h"
 
 #include "sim/balancer/balancer.h"
 #include "sim/engine/minmax.h"
+#include "sim/server/http/handshake.h"
 #include "sim/server/server.h"
 
 #define PAGE_PATH_BYTES                                                                            \
@@ -23,6 +24,8 @@ static const struct status_text *page_find_status(uint32_t status)
         {401, "Unauthorized", ""},
         {403, "Forbidden", ""},
         {404, "Not Found", ""},
+        {426, "Upgrade Required", ""},
+        {429, "Too Many Requests", ""},
         {500, "Internal Server Error", ""},
         {502, "Bad Gateway", "The server returned an invalid or incomplete response."},
         {503, "Service Unavailable", "No server is available to handle this request."},
@@ -49,97 +52,89 @@ static void page_append_path_field(struct text *body, const char *path)
 /* Spring Boot's error page does not say which dependency has failed, so only the log does. An
  * outcome of the route's own logic is shown as the message. WebFlux puts the path first, and
  * its requestId is left out. */
-static void page_append_spring_error(struct text *body, const struct probe_request *request,
-                                     const struct status_text *status,
-                                     struct probe_response response)
+static void page_append_spring_error(struct text *body, const struct http_client *client,
+                                     const struct status_text *status, name_id outcome)
 {
-    const name_id outcome = response.outcome;
+    const struct world *world = client->world;
+    const char *path = client->request.forwarded.path;
     const bool is_webflux =
-        parameter_get(request->probe->world, response.responder, SERVER_STACK) == STACK_WEBFLUX;
-    const uint64_t time_ns = request->probe->world->now_ns + request->probe->elapsed_ns;
+        parameter_get(world, client->request.responder, SERVER_STACK) == STACK_WEBFLUX;
+    const uint64_t time_ns = world->now_ns;
     shell_append_date(body, "{\"timestamp\":\"%Y-%m-%dT%H:%M:%S", time_ns);
     text_printf(body, ".%03u+00:00\"", (unsigned)(time_ns / MS_NS % 1000));
     if (is_webflux)
-        page_append_path_field(body, request->path);
+        page_append_path_field(body, path);
 
     text_printf(body, ",\"status\":%u,\"error\":\"%s\"", status->status, status->reason);
     if (outcome > NAME_TIMEOUT && outcome != NAME_REFUSED)
-        text_printf(body, ",\"message\":\"%s\"", name_text(request->probe->world, outcome));
+        text_printf(body, ",\"message\":\"%s\"", name_text(world, outcome));
     if (!is_webflux)
-        page_append_path_field(body, request->path);
+        page_append_path_field(body, path);
     text_add_char(body, '}');
 }
 
-/* An app's responses have no simulated content, so their body shows the status. */
-const char *http_page_append_body(struct text *body, const struct probe_request *request,
-                                  struct probe_response response)
+/* Returns the content type, or NULL if there is none. An app's responses have no simulated
+ * content, so their body shows the status. */
+static const char *page_append_body(struct text *body, const struct http_client *client,
+                                    const struct message *response)
 {
-    const struct world *world = request->probe->world;
-    const struct status_text *row = page_find_status(response.status);
-    if (balancer_is_nginx(world, response.responder)) {
+    const struct world *world = client->world;
+    const struct shell_request *request = &client->request;
+    const struct request_text *served = &request->forwarded;
+    const uint32_t status = response->http.status;
+    const struct status_text *row = page_find_status(status);
+    if (status == 101)
+        return NULL;
+    if (balancer_is_nginx(world, request->responder)) {
         text_printf(body,
                     "<html>\r\n<head><title>%u %s</title></head>\r\n<body>\r\n"
                     "<center><h1>%u %s</h1></center>\r\n"
                     "<hr><center>nginx/1.22.1</center>\r\n</body>\r\n</html>\r\n",
-                    response.status, row->reason, response.status, row->reason);
+                    status, row->reason, status, row->reason);
         return "text/html";
     }
-    if (component_at(world, response.responder)->kind == KIND_BALANCER) {
-        text_printf(body, "<html><body><h1>%u %s</h1>\n%s\n</body></html>\n", response.status,
-                    row->reason, row->haproxy_sentence);
+    if (component_at(world, request->responder)->kind == KIND_BALANCER) {
+        text_printf(body, "<html><body><h1>%u %s</h1>\n%s\n</body></html>\n", status, row->reason,
+                    row->haproxy_sentence);
         return "text/html";
     }
 
-    if (request->handshake_body != NULL) {
-        text_add(body, request->handshake_body);
-        return NULL;
+    if (request->is_handshake || served->head.has_invalid_host) {
+        const struct handshake_verdict verdict =
+            handshake_judge(world, request->responder, request_head_flags(&served->head));
+        if (verdict.status == status) {
+            text_add(body, verdict.body);
+            return NULL;
+        }
     }
-    if (strstr(request->path, "/actuator/health") != NULL &&
-        (response.status == 200 || response.status == 503)) {
-        text_printf(body, "{\"status\":\"%s\"}\n", response.status == 200 ? "UP" : "DOWN");
+    if (strstr(served->path, "/actuator/health") != NULL && (status == 200 || status == 503)) {
+        text_printf(body, "{\"status\":\"%s\"}\n", status == 200 ? "UP" : "DOWN");
         return "application/vnd.spring-boot.actuator.v3+json";
     }
 
     /* Spring Boot's error page needs the session too, so Tomcat's own appears. Its style sheet is
      * left out. */
     if (request->session_failed &&
-        server_stack_is_tomcat(parameter_get(world, response.responder, SERVER_STACK))) {
+        server_stack_is_tomcat(parameter_get(world, request->responder, SERVER_STACK))) {
         text_printf(
             body,
             "<!doctype html><html lang=\"en\"><head><title>HTTP Status %u – %s</title></head>"
             "<body><h1>HTTP Status %u – %s</h1></body></html>",
-            response.status, row->reason, response.status, row->reason);
+            status, row->reason, status, row->reason);
         return "text/html;charset=utf-8";
     }
-    if (response.status >= 400 &&
-        server_stack_is_spring(parameter_get(world, response.responder, SERVER_STACK))) {
-        page_append_spring_error(body, request, row, response);
+
+    const name_id outcome = status == 200 ? client->outcome : (name_id)http_failure(response);
+    if (status >= 400 &&
+        server_stack_is_spring(parameter_get(world, request->responder, SERVER_STACK))) {
+        page_append_spring_error(body, client, row, outcome);
         return "application/json";
     }
 
-    text_printf(body, "%u %s\n", response.status, row->reason);
-    if (response.outcome > NAME_OK)
-        text_printf(body, "%s\n", name_text(world, response.outcome));
+    text_printf(body, "%u %s\n", status, row->reason);
+    if (outcome > NAME_OK)
+        text_printf(body, "%s\n", name_text(world, outcome));
     return "text/plain";
-}
-
-static bool page_keeps_connection(const struct world *world, uint32_t id, const char *connection,
-                                  struct probe_response response)
-{
-    if (text_same_key(connection, "close") || response.status == 101)
-        return false;
-    if (component_at(world, id)->kind == KIND_BALANCER) {
-        /* nginx closes after two of its own errors (ngx_http_special_response_handler). */
-        const bool is_fatal =
-            response.responder == id && (response.status == 400 || response.status == 500);
-        return !is_fatal && parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != 0;
-    }
-
-    /* Tomcat closes after these statuses (statusDropsConnection in Http11Processor). */
-    if (server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) &&
-        (response.status == 400 || response.status == 500 || response.status == 503))
-        return false;
-    return parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT) != 0;
 }
 
 /* Tomcat reveals its idle timeout only to a client that sends `Connection: keep-alive`. */
@@ -152,24 +147,26 @@ static void page_append_keep_alive(struct text *headers, const struct world *wor
         SAY(headers, "Keep-Alive: timeout={}\nConnection: keep-alive\n", N(timeout_ns / SECOND_NS));
 }
 
-void http_page_render(struct http_page *page, const struct probe_request *request, uint32_t id,
-                      struct probe_response response)
+void http_page_render(struct http_page *page, const struct http_client *client,
+                      const struct http_client_connection *connection)
 {
-    const struct world *world = request->probe->world;
+    const struct world *world = client->world;
+    const struct shell_request *request = &client->request;
+    const uint32_t id = connection->listener, status = connection->response.http.status;
     const bool is_nginx = balancer_is_nginx(world, id),
-               is_app = component_at(world, id)->kind == KIND_SERVER;
+               is_app = component_at(world, id)->kind == KIND_SERVER,
+               keeps_connection = (connection->response.flags & HTTP_FLAG_CLOSE) == 0;
     struct text headers = TEXT_CLEARED(page->headers), body = TEXT_CLEARED(page->body);
-    const char *type = http_page_append_body(&body, request, response);
-    page->keeps_connection = page_keeps_connection(world, id, request->head.connection, response) &&
-                             (!is_app || request->earlier_requests + 1 <
-                                             parameter_get(world, id, SERVER_KEEPALIVE_REQUESTS));
+    const char *type = page_append_body(&body, client, &connection->response);
 
-    text_printf(&headers, "HTTP/1.1 %u %s\n", response.status,
-                page_find_status(response.status)->reason);
+    /* HAProxy's own error pages have no Connection header. */
+    page->announces_close = !keeps_connection && (is_app || is_nginx || request->responder != id);
+
+    text_printf(&headers, "HTTP/1.1 %u %s\n", status, page_find_status(status)->reason);
     if (is_nginx)
         shell_append_date(&headers, "Server: nginx/1.22.1\nDate: %a, %d %b %Y %H:%M:%S GMT\n",
                           world->now_ns);
-    if (response.status == 101) {
+    if (status == 101) {
         text_add(&headers, "Connection: upgrade\nUpgrade: websocket\n\n");
         return;
     }
@@ -178,17 +175,17 @@ void http_page_render(struct http_page *page, const struct probe_request *reques
         if (type != NULL)
             text_printf(&headers, "Content-Type: %s\n", type);
         SAY(&headers, "Content-Length: {}\nConnection: {}\n\n", N(body.used),
-            W(page->keeps_connection ? "keep-alive" : "close"));
+            W(keeps_connection ? "keep-alive" : "close"));
         return;
     }
 
     SAY(&headers, "content-length: {}\n", N(body.used));
-    if (component_at(world, response.responder)->kind == KIND_BALANCER)
+    if (component_at(world, request->responder)->kind == KIND_BALANCER)
         text_add(&headers, "cache-control: no-cache\n");
     if (type != NULL)
         text_printf(&headers, "content-type: %s\n", type);
-    if (is_app && page->keeps_connection)
-        page_append_keep_alive(&headers, world, id, request->head.connection);
+    if (is_app && keeps_connection)
+        page_append_keep_alive(&headers, world, id, request->typed.head.connection);
     else if (is_app)
         text_add(&headers, "Connection: close\n");
     text_add_char(&headers, '\n');

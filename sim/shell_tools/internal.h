@@ -10,7 +10,6 @@
 #include "sim/engine/names.h"
 #include "sim/machine/calendar.h"
 #include "sim/machine/machine.h"
-#include "sim/net/handshake.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_tell.h"
 
@@ -238,6 +237,9 @@ bool probe_resolve(const struct world *world, uint32_t from, const char *name,
 
 #define MONITOR_PORT 9090
 bool probe_listens(const struct world *world, uint32_t id, uint64_t port);
+/* Returns the component that accepts connections at this port of the address, or 0. */
+uint32_t probe_find_listener(const struct world *world, const struct shell_host *host,
+                             uint64_t port);
 
 enum probe_result { PROBE_OPEN, PROBE_REFUSED, PROBE_NO_ROUTE, PROBE_TIMED_OUT };
 
@@ -256,66 +258,5 @@ enum probe_result probe_echo(struct probe *probe, uint32_t from, uint32_t to, ui
 enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
                                 uint64_t port, uint64_t max_wait_ns, uint32_t *listener);
 const char *probe_strerror(enum probe_result result); /* Returns the text that strerror(3) would. */
-
-/* --- request.c -------------------------------------------------------------------------------- */
-
-/* Statuses for a request that never gets a response, and for one whose connection is closed
- * without a response. */
-enum { STATUS_SILENT, STATUS_CLOSED };
-struct probe_response {
-    uint32_t status;
-    uint32_t responder; /* The component that produced the response. */
-    name_id outcome;    /* How the route ended, or NAME_NONE. */
-};
-struct probe_request {
-    struct probe *probe;
-    uint16_t flags; /* From http_path_flags. */
-    uint32_t route; /* 0 for the server's own route. */
-    unsigned hops;
-    bool is_unknown_path;
-    bool is_misrouted; /* A proxy has turned one of the app's paths into one that it lacks. */
-    uint32_t address;  /* The client has connected to this address, or 0 if it used a name. */
-    const char *method, *path;
-    struct request_head head;
-    uint64_t deadline_ns;       /* The client gives up when the probe's time reaches this. */
-    uint64_t earlier_requests;  /* The client's connection has already carried this many. */
-    const char *handshake_body; /* The server sets this if the headers decided its response. */
-    bool session_failed;        /* The server sets this if it could not store the session. */
-};
-/* Sets the path, and the route or health check that it stands for (curl.c). */
-void probe_request_set_path(struct probe_request *request, const char *path);
-/* Returns the response to a request on a connection from a machine to a component. */
-struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
-/* Connects to a component by its name, and replaces *to with the component that listens there. */
-enum probe_result probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
-                                             uint64_t max_wait_ns);
-/* Returns true if a wait that started at `start_ns` times out, and then sets the probe's time to
- * the deadline. */
-bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns,
-                     uint64_t max_wait_ns);
-uint64_t probe_timeout_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
-/* Waits for a pooled connection of the server, and connects to the database. Returns 200, the
- * status of a gateway, or STATUS_SILENT. */
-uint32_t probe_borrow_connection(struct probe *probe, uint32_t server, const char *name,
-                                 uint32_t *database, uint64_t max_wait_ns);
-/* Returns the response of a route on this server (route.c). */
-struct probe_response probe_route(struct probe_request *request, uint32_t server, uint32_t route);
-/* Returns the response of nginx, and writes its logs (nginx_request.c). */
-struct probe_response probe_nginx_request(struct probe_request *request, uint32_t from,
-                                          uint32_t id);
-
-/* --- http_page.c ------------------------------------------------------------------------------ */
-
-#define HTTP_PAGE_BYTES 320
-struct http_page {
-    char headers[HTTP_PAGE_BYTES], body[HTTP_PAGE_BYTES];
-    bool keeps_connection;
-};
-/* Returns the content type, or NULL if the response has none. */
-const char *http_page_append_body(struct text *body, const struct probe_request *request,
-                                  struct probe_response response);
-/* Renders the response for a client that is connected to the component `id`. */
-void http_page_render(struct http_page *page, const struct probe_request *request, uint32_t id,
-                      struct probe_response response);
 
 #endif

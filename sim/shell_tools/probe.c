@@ -153,6 +153,14 @@ static uint32_t listener_at(const struct world *world, const struct shell_host *
     return found;
 }
 
+uint32_t probe_find_listener(const struct world *world, const struct shell_host *host,
+                             uint64_t port)
+{
+    const uint32_t id = host->machine != 0 ? listener_at(world, host, port) : 0;
+    const uint32_t bound = tcp_bound_address(world, id);
+    return bound == 0 || bound == host->address ? id : 0;
+}
+
 enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
                                 uint64_t port, uint64_t max_wait_ns, uint32_t *listener)
 {
@@ -160,10 +168,7 @@ enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct
     uint64_t retries = parameter_get(world, from, MACHINE_TCP_SYN_RETRIES), waited_ns = 0;
     uint64_t linear = parameter_get(world, from, MACHINE_TCP_SYN_LINEAR_TIMEOUTS);
     enum probe_result result = PROBE_TIMED_OUT;
-    *listener = host->machine != 0 ? listener_at(world, host, port) : 0;
-    const uint32_t bound = tcp_bound_address(world, *listener);
-    if (bound != 0 && bound != host->address)
-        *listener = 0;
+    *listener = probe_find_listener(world, host, port);
     for (uint64_t i = 0; i <= retries + linear && result == PROBE_TIMED_OUT; i++) {
         uint64_t rtt_ns, doublings = i > linear ? i - linear : 0;
         result = probe_echo(probe, from, host->machine, &rtt_ns);

@@ -5,21 +5,6 @@
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/internal.h"
 
-bool redis_refuses_for_memory(const struct world *world, uint32_t id)
-{
-    return component_at(world, id)->kind == KIND_STORE && evict_is_out_of_room(world, id);
-}
-
-bool redis_refuses(const struct world *world, uint32_t id, bool is_write)
-{
-    enum resp_type error;
-    if (component_at(world, id)->kind != KIND_STORE)
-        return false;
-    return store_at(world, id)->loading != LOADING_NO || repl_refuses_read(world, id) ||
-           (is_write &&
-            (store_denies(world, id) != RESP_OK || repl_refuses_write(world, id, &error)));
-}
-
 static bool is_read_only_redis_command(const struct command *args)
 {
     const char *first = command_word(args, 0);

@@ -108,22 +108,6 @@ int64_t table_row_value(const struct world *world, uint32_t table, int64_t key, 
     return rows_find(&view, &row, key, index) ? row_read(&view, row).number : 0;
 }
 
-uint64_t table_count(const struct world *world, uint32_t table, const struct sql_expression *where)
-{
-    struct table_data empty;
-    const struct row_view view = table_view(world, table, &empty);
-    return count_matching_rows(&view, where);
-}
-
-int64_t table_next_key(const struct world *world, uint32_t table)
-{
-    struct table_data empty;
-    const struct row_view view = table_view(world, table, &empty);
-    return view.db == NULL ? 1
-                           : auto_increment_peek(world, table_database(world, table), view.table,
-                                                 view.db->settings.auto_increment);
-}
-
 bool table_version_of(const struct world *world, uint32_t table, int64_t key,
                       struct sql_value *value)
 {

@@ -44,9 +44,6 @@ struct table_row {
 struct table_row table_row(const struct world *world, uint32_t table, int64_t key);
 /* Returns the value of one of the rows with the key, counted from 0 in order of age, or 0. */
 int64_t table_row_value(const struct world *world, uint32_t table, int64_t key, uint32_t index);
-uint64_t table_count(const struct world *world, uint32_t table, const struct sql_expression *where);
-/* Returns the AUTO_INCREMENT key that an insert on a new connection would get. */
-int64_t table_next_key(const struct world *world, uint32_t table);
 
 /* Finds the newest committed version of the row that had `value->number`, and sets the value's
  * source and depth to it.  Returns false if there is none. */

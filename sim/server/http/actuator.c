@@ -20,7 +20,7 @@ static bool has_indicator(const struct world *world, const char *names)
                        call_is_exchange(world, to) || bus_sentinel_names(world, names)[0] != 0);
 }
 
-bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool)
+static bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool)
 {
     const struct call_settings *call = &server_target(world, id, pool)->settings;
     if (pool < POOL_CALLS)
@@ -28,18 +28,13 @@ bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t poo
     return call->is_sql || call->lookup != LOOKUP_DIRECT || has_indicator(world, call->name);
 }
 
-uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool)
-{
-    return call_target_destination(world, id, server_target(world, id, pool), 0);
-}
-
-bool actuator_bus_is_down(const struct world *world, uint32_t id)
+static bool actuator_bus_is_down(const struct world *world, uint32_t id)
 {
     const char *name = parameter_text(world, id, SERVER_SUBSCRIBE);
     return name[0] != 0 && !bus_is_topic(world, name) && server_bus_now(world, id) == BUS_AWAY;
 }
 
-bool actuator_disk_is_down(struct world *world, uint32_t id)
+static bool actuator_disk_is_down(struct world *world, uint32_t id)
 {
     const uint32_t machine = component_at(world, id)->machine;
     const struct machine_state *host = component_state(world, machine);
@@ -63,7 +58,7 @@ static bool is_checked_by_settings(const struct world *world, uint32_t id, const
     return false;
 }
 
-bool actuator_checks_route_target(const struct world *world, uint32_t id, const char *names)
+static bool actuator_checks_route_target(const struct world *world, uint32_t id, const char *names)
 {
     return has_indicator(world, names) && !is_checked_by_settings(world, id, names);
 }

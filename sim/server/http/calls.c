@@ -4,6 +4,7 @@
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/ledger/ledger.h"
+#include "sim/net/shell_request.h"
 #include "sim/server/server_state.h"
 
 #define STARTUP_TAG UINT32_MAX /* The run of `calls_at_start=` belongs to no job. */
@@ -222,6 +223,9 @@ static void own_call_ended(struct world *world, uint32_t id, const struct call_r
     }
     if (result->why != 0)
         j->cause = failure_cause_pack(mitigations_get_cause(world, id));
+    struct shell_request *curl = shell_request_of_visitor(world, j->visitor);
+    if (curl != NULL && result->why != 0 && j->stage >= STAGE_SESSION_EXISTS)
+        curl->session_failed = true;
     if (j->stage == STAGE_BUS)
         bus_topic_leave(world, id, job);
     if (result->why != 0)

@@ -98,17 +98,6 @@ bool calls_at_start(struct world *world, uint32_t id);
 
 /* --- actuator.c: /actuator/health --- */
 
-/* Returns whether the target of this call has a health indicator. */
-bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool);
-/* Returns whether a route's target has an indicator that no setting of the server has added. */
-bool actuator_checks_route_target(const struct world *world, uint32_t id, const char *names);
-/* Returns 0 if there is none. */
-uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool);
-/* Returns whether the server subscribes to a bus that has an indicator, and is disconnected from
- * it. */
-bool actuator_bus_is_down(const struct world *world, uint32_t id);
-/* Returns whether the disk has too little free space, and then logs that. */
-bool actuator_disk_is_down(struct world *world, uint32_t id);
 /* Runs the job's next indicator, or responds if there is none. */
 void actuator_continue(struct world *world, uint32_t id, uint32_t job);
 

@@ -54,19 +54,10 @@ void handshake_log(struct world *world, uint32_t id, const struct handshake_verd
                    verdict->error);
 }
 
-static bool handshake_is_endpoint(const struct world *world, uint32_t id, const char *path)
+bool handshake_is_endpoint(const struct world *world, uint32_t id, const char *path)
 {
     const char *endpoint = parameter_text(world, id, SERVER_WS_PATH);
     const size_t bytes = strcspn(path, "?");
     return parameter_get(world, id, SERVER_WEBSOCKET) != 0 && strlen(endpoint) == bytes &&
            strncmp(path, endpoint, bytes) == 0;
-}
-
-struct handshake_verdict handshake_judge_head(const struct world *world, uint32_t id,
-                                              const char *path, const struct request_head *head)
-{
-    const uint16_t flags = request_head_flags(head);
-    if ((flags & HEAD_INVALID_HOST) == 0 && !handshake_is_endpoint(world, id, path))
-        return (struct handshake_verdict){0, "", NULL};
-    return handshake_judge(world, id, flags);
 }

@@ -8,18 +8,17 @@
 enum allowed_origins { ORIGINS_SAME, ORIGINS_ANY };
 
 struct handshake_verdict {
-    uint32_t status; /* 101, 400, 403 or 426, or 0 for an ordinary request. */
+    uint32_t status; /* 101 on success. */
     const char *body;
     const char *error; /* What Spring logs, or NULL. */
 };
 
 /* `flags` are those of a WS_UPGRADE. */
 struct handshake_verdict handshake_judge(const struct world *world, uint32_t id, uint16_t flags);
-/* Judges any request.  Only a request for the server's ws_path is a handshake. */
-struct handshake_verdict handshake_judge_head(const struct world *world, uint32_t id,
-                                              const char *path, const struct request_head *head);
+/* Returns whether a request for this path is a handshake. */
+bool handshake_is_endpoint(const struct world *world, uint32_t id, const char *path);
 
-/* Judges the handshake of a simulated user, logs a refusal, and returns the status. */
+/* Judges a handshake, logs a refusal, and returns the status. */
 uint32_t handshake_respond(struct world *world, uint32_t id, uint16_t flags);
 void handshake_log(struct world *world, uint32_t id, const struct handshake_verdict *verdict);
 

@@ -5,6 +5,7 @@
 #include "sim/net/bus_message.h"
 #include "sim/net/handshake.h"
 #include "sim/server/http/handshake.h"
+#include "sim/server/http/shell_intake.h"
 #include "sim/server/server_state.h"
 
 static void job_init_from_request(struct world *world, uint32_t id, struct job *j,
@@ -84,6 +85,13 @@ COLD static void reject_queue_full(struct world *world, uint32_t id, uint32_t jo
 
 void work_request(struct world *world, uint32_t id, uint32_t channel, const struct message *request)
 {
+    struct shell_request *curl = shell_request_of(world, request);
+    struct message resolved;
+    if (curl != NULL) {
+        resolved = shell_intake_resolve(world, id, curl, request);
+        request = &resolved;
+    }
+
     struct server *server = server_of(world, id);
     uint32_t job = rows_take(&world->region, &server->jobs, sizeof(struct job));
     if (job == 0)

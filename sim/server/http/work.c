@@ -525,9 +525,6 @@ void work_answered(struct world *world, uint32_t id, uint32_t job)
     const struct job *j = job_at(world, v, job);
     if (j->left == 0) {
         v->responses++;
-        if (j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_HEALTH) == 0 && j->status >= 200)
-            v->last_answer = (struct last_answer){world->now_ns, world->now_ns - j->since_ns,
-                                                  j->status, j->failure == NAME_TIMEOUT};
         histogram_record(&world->region, &v->latency, world->now_ns - j->since_ns);
         trace(world, id, TRACE_REQUEST_ANSWERED, j->number, j->status);
     }

@@ -351,6 +351,7 @@ static void another_address_gives_the_same_world(void **unused)
         struct world *moved =
             world_open(memory + offsets[i], bytes, &plain_limits, &outside, &error);
         assert_non_null(moved);
+        moved->allocator = world->allocator;
         say_all(moved, shop);
         live(moved, 0, ROUGH_STEPS);
         assert_int_equal(trace_digest(world), trace_digest(moved));
