@@ -23,6 +23,7 @@ struct diagnosis {
     struct bottleneck_groups *groups;
     uint64_t load, early_pass_ns, short_ns;
     const struct limit_step *retest;          /* The run that failed, if an ordinary run passes. */
+    bool runs_out;                            /* The limit is set by a resource that runs out. */
     bool is_first;                            /* This is the bottleneck of the unchanged system. */
     bool may_pass_short;                      /* A short run may show that a change helps. */
     bool has_short_pass;                      /* A short run has passed. */
@@ -48,6 +49,7 @@ static enum probe_outcome probe_raised_groups(struct diagnosis *diagnosis)
     const struct limit_step step = {.load = diagnosis->load,
                                     .seed = diagnosis->retest ? diagnosis->retest->seed : 0,
                                     .is_soak = diagnosis->retest && diagnosis->retest->is_soak,
+                                    .ignores_trends = !diagnosis->runs_out && !diagnosis->retest,
                                     .changes = &diagnosis->changes,
                                     .early_pass_ns =
                                         diagnosis->retest ? 0 : diagnosis->early_pass_ns,
@@ -212,14 +214,16 @@ static bool identify_bottleneck(struct diagnosis *diagnosis, uint64_t failing_lo
          group++)
         group->hint =
             bottleneck_signs_include(baseline_signs, groups, group) ? group->row->hint : HINT_NONE;
-    diagnosis->early_pass_ns = queued_immediately(diagnosis->last_verdict) ? EARLY_PASS_NS : 0;
+    diagnosis->early_pass_ns =
+        !diagnosis->runs_out && queued_immediately(diagnosis->last_verdict) ? EARLY_PASS_NS : 0;
     if (diagnosis->short_ns && diagnosis->may_pass_short &&
         limit_failure_is_overload(baseline_judgment) &&
         diagnosis->last_verdict->measured_ns <= EARLY_PASS_NS / 2)
         diagnosis->short_ns =
             groups->load_setting->unit == LIMIT_USERS ? LIMIT_SHORT_USERS_NS : SECOND_NS;
     probe_result = raise_groups_until_pass(diagnosis);
-    if (probe_result == PROBE_FAILED &&
+    /* A resource that runs out is named by the failure itself. */
+    if (probe_result == PROBE_FAILED && !diagnosis->runs_out &&
         !bottleneck_describe_backlog(bottleneck, baseline_judgment) &&
         !bottleneck_describe_signs(bottleneck, groups, diagnosis->signs) &&
         !bottleneck_describe_signs(bottleneck, groups, baseline_signs))
@@ -247,11 +251,11 @@ static uint64_t choose_diagnosis_load(struct limit_trial_pool *pool, uint64_t li
 }
 
 bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *prior_changes,
-                           uint64_t limit, uint64_t failing_load, bool is_first,
+                           const struct bisection *gap, bool is_first,
                            struct limit_bottleneck *bottleneck, bool *is_generator)
 {
     struct diagnosis *diagnosis = malloc(sizeof *diagnosis);
-    const uint64_t load = choose_diagnosis_load(pool, limit, failing_load);
+    const uint64_t load = choose_diagnosis_load(pool, gap->low, gap->high);
     bool is_done = true; /* If allocation fails, the bottleneck stays unnamed. */
     bottleneck->fix.count = 0;
     bottleneck->description[LANGUAGE_EN][0] = bottleneck->description[LANGUAGE_KO][0] = '\0';
@@ -262,10 +266,12 @@ bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_cha
                                .groups = bottleneck_groups_open(pool, prior_changes),
                                .load = load,
                                .short_ns = limit_allows_short_run(pool, load) ? TIME_NEVER : 0,
+                               .runs_out = growth_runs_out_soon(&gap->high_verdict->forecast) &&
+                                           gap->high_verdict->forecast.resource != GROWTH_LATENCY,
                                .is_first = is_first,
                                .may_pass_short = attempt == 0};
         is_done = !diagnosis->groups ||
-                  identify_bottleneck(diagnosis, failing_load, bottleneck, is_generator);
+                  identify_bottleneck(diagnosis, gap->high, bottleneck, is_generator);
         bottleneck_groups_close(diagnosis->groups);
     }
     free(diagnosis);

@@ -7,11 +7,12 @@
 #ifndef LAB_TOOLS_LIMIT_BOTTLENECK_H
 #define LAB_TOOLS_LIMIT_BOTTLENECK_H
 
+#include "lab/tools/limit/bisection.h"
 #include "lab/tools/limit/limit.h"
 
 /*
  * Identifies the bottleneck by raising settings until a higher load passes. `prior_changes` holds
- * the changes with which `limit` passed and `failing_load` failed. Fills in only bottleneck->fix,
+ * the changes with which the bounds of `gap` were found. Fills in only bottleneck->fix,
  * with just the new changes, and bottleneck->description. The first bottleneck is always confirmed
  * by a full run.
  *
@@ -19,7 +20,7 @@
  * system. The caller should then search again with those settings.
  */
 bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *prior_changes,
-                           uint64_t limit, uint64_t failing_load, bool is_first,
+                           const struct bisection *gap, bool is_first,
                            struct limit_bottleneck *bottleneck, bool *is_generator);
 
 /* Does the same for a load that failed only in a longer run or with another seed, as `retest`

@@ -39,6 +39,8 @@ enum goal_kind {
     GOAL_NOT_CONNECTED, /* Only `actual` of `reference` users are connected. */
     GOAL_NO_RESPONSE,   /* `actual` of `reference` requests have no response. */
     GOAL_LOST,          /* `actual` acknowledged writes were lost. */
+    /* The enum growth_resource in `reference` is predicted to run out after `actual` ns. */
+    GOAL_RUNS_OUT,
     /* The remaining kinds are backlogs. */
     GOAL_BACKLOG_GROWS, /* `actual` messages wait in the component, and the number is growing. */
     GOAL_UNPROCESSED,   /* `actual` published messages are waiting anywhere. */

@@ -1,7 +1,7 @@
 /* Formats goals and their violations as text. */
 #include <string.h>
 
-#include "lab/tools/limit/goals.h"
+#include "lab/tools/limit/growth.h"
 
 /* {0} is the component, {1} is `actual` and {2} is `reference`. */
 static const char *const violation_templates[][LANGUAGES] = {
@@ -54,6 +54,11 @@ void goals_append_violation(struct text *text, const struct goals *goals,
     char actual[48], reference[48];
     if (violation->kind == GOAL_CUSTOM) {
         append_custom_violation(text, &goals->custom[violation->goal_index], violation, language);
+        return;
+    }
+    if (violation->kind == GOAL_RUNS_OUT) {
+        growth_exhaustion_append(text, (enum growth_resource)violation->reference,
+                                 violation->component, (uint64_t)violation->actual, language);
         return;
     }
     enum unit unit = violation->kind == GOAL_SLOW || violation->kind == GOAL_LAG_GROWS

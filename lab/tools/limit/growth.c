@@ -69,10 +69,11 @@ static void growth_sample_ports(struct growth *growth, const struct limit_setup 
         return;
     tcp_ports_resource(world, process, NULL, &list);
     /* The search widens the load generator's range, but a run of the user's file does not. */
-    bool is_widened = strcmp(component_at(world, host)->name, setup->ports.component) == 0;
-    growth_record(growth, host, is_widened ? GROWTH_GENERATOR_PORTS : GROWTH_PORTS,
+    bool is_generator = component_at(world, process)->kind == KIND_CLIENT &&
+                        strcmp(component_at(world, host)->name, setup->generator) == 0;
+    growth_record(growth, host, is_generator ? GROWTH_GENERATOR_PORTS : GROWTH_PORTS,
                   (int64_t)list.items[0].used,
-                  (int64_t)(is_widened ? setup->original_ports : list.items[0].limit));
+                  (int64_t)(is_generator ? setup->original_ports : list.items[0].limit));
 }
 
 /* Iterates over the running processes that use the memory of `owner`, a host or a process. */
@@ -397,7 +398,8 @@ static uint64_t growth_find_latency_goal_ns(const struct goals *goals, const str
  * of it is queueing.  A queue grows in proportion to the time in an overloaded system, and with the
  * square root of the time in one that is exactly saturated. */
 static void growth_predict_latency(const struct growth *growth, const struct growth_series *pending,
-                                   double p99_ns, double goal_ns, struct growth_forecast *forecast)
+                                   double p99_ns, double goal_ns, uint64_t soak_ns,
+                                   struct growth_forecast *forecast)
 {
     struct growth_range range = growth_find_range(growth, pending, 0, 3);
     struct growth_range last = growth_find_range(growth, pending, 0, 1);
@@ -408,7 +410,7 @@ static void growth_predict_latency(const struct growth *growth, const struct gro
     double allowed = (goal_ns - p99_ns + queueing_ns) / queueing_ns;
     bool grows = last.min > growth_find_range(growth, pending, 3, 1).max;
     forecast->is_latency_at_risk =
-        goal_ns == 0 || grows || allowed < 1 || allowed * allowed * run_ns < (double)LIMIT_SOAK_NS;
+        goal_ns == 0 || grows || allowed < 1 || allowed * allowed * run_ns < (double)soak_ns;
     double slope = growth_compute_slope(growth, pending);
     if (grows && slope > 0 && goal_ns > p99_ns && !growth_runs_out_soon(forecast))
         growth_keep_earliest(forecast, GROWTH_LATENCY, "",
@@ -416,21 +418,26 @@ static void growth_predict_latency(const struct growth *growth, const struct gro
 }
 
 /* Copy-on-write can double the memory of Redis while it saves, and no trend predicts that. */
-static bool growth_fork_may_exhaust_memory(struct world *world, uint32_t redis)
+static bool growth_fork_may_exhaust_memory(const struct growth *growth, struct world *world,
+                                           uint32_t redis)
 {
     if (!parameter_text(world, redis, STORE_SAVE)[0] &&
         !parameter_get(world, redis, STORE_APPENDONLY))
         return false;
     uint32_t host = component_at(world, redis)->machine;
-    uint64_t bytes = memory_of(world, redis);
     uint64_t container_bytes = container_setting(world, redis, CONTAINER_MEMORY);
+    const uint32_t owner = container_bytes ? redis : host;
+    const double added =
+        fmax(0, growth_project_memory(growth, world, owner, (double)LIMIT_SOAK_NS) -
+                    growth_project_memory(growth, world, owner, 0));
+    const uint64_t bytes = memory_of(world, redis) + (uint64_t)added;
     return (container_bytes && 2 * bytes > container_bytes) ||
-           (uint64_t)metric_by_name(world, host, "ram_used") + bytes >
+           (uint64_t)metric_by_name(world, host, "ram_used") + (uint64_t)added + bytes >
                parameter_get(world, host, MACHINE_RAM);
 }
 
 struct growth_forecast growth_predict(const struct growth *growth, const struct goals *goals,
-                                      struct world *world, int64_t p99_ns)
+                                      struct world *world, int64_t p99_ns, uint64_t soak_ns)
 {
     struct growth_forecast forecast = {0};
     const struct growth_series *pending = NULL;
@@ -448,18 +455,22 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
                                  component_at(world, series->owner)->name,
                                  run_ns + growth_find_exhaustion_ns(growth, series, world));
     }
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(world, id);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
+        forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(growth, world, id);
+        forecast.may_expire |=
+            forecast.resource == GROWTH_MEMORY && metric_by_name(world, id, "expires") > 0;
+    }
     if (pending && p99_ns > 0)
         growth_predict_latency(growth, pending, (double)p99_ns,
-                               (double)growth_find_latency_goal_ns(goals, world), &forecast);
+                               (double)growth_find_latency_goal_ns(goals, world), soak_ns,
+                               &forecast);
     return forecast;
 }
 
 bool growth_runs_out_soon(const struct growth_forecast *forecast)
 {
-    return forecast->resource != GROWTH_NONE && forecast->resource != GROWTH_LATENCY &&
-           forecast->after_ns <= LIMIT_SOAK_NS;
+    /* The margin allows for the error of an extrapolation. */
+    return forecast->resource != GROWTH_NONE && forecast->after_ns <= LIMIT_SOAK_NS / 5 * 6;
 }
 
 bool growth_needs_soak(const struct growth_forecast *forecast)

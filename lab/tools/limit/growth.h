@@ -2,20 +2,24 @@
  * Tracks the resources that are still growing at the end of a run that passed: ports, memory,
  * unwritten data or a queue.
  *
- * Such a run says little about the next minutes, so the search extends it (verify.h), and reports
- * the resource that will run out first.
+ * Such a run says little about the next minutes, so it fails if the trend exhausts a resource too
+ * soon. A trend can level off, so the search confirms its bounds with longer runs, called soak
+ * runs.
  */
 #ifndef LAB_TOOLS_LIMIT_GROWTH_H
 #define LAB_TOOLS_LIMIT_GROWTH_H
 
 #include "lab/tools/limit/goals.h"
 
-#define LIMIT_SOAK_NS (120 * SECOND_NS) /* A limit has to last this long. */
+/* A limit has to last this long, and a soak run is at most this long. */
+#define LIMIT_SOAK_NS (300 * SECOND_NS)
+/* A soak run under a high load is expensive, so it ends earlier. */
+#define LIMIT_HIGH_LOAD_SOAK_NS (120 * SECOND_NS)
 
 enum growth_resource {
     GROWTH_NONE,
     GROWTH_PORTS,
-    /* These count against the port range in the file, which the search widens. */
+    /* A client exhausts the port range in the file, which the search widens. */
     GROWTH_GENERATOR_PORTS,
     GROWTH_CONNECTIONS,
     GROWTH_FILES,
@@ -38,7 +42,8 @@ struct growth_forecast {
     enum growth_resource resource; /* The first one that runs out, if any does within an hour. */
     char owner[NAME_BYTES];
     uint64_t after_ns;       /* Measured from the start of the run. */
-    bool is_latency_at_risk; /* Queueing could exceed the latency goal within LIMIT_SOAK_NS. */
+    bool is_latency_at_risk; /* Queueing could exceed the latency goal within a soak run. */
+    bool may_expire;         /* The resource is memory, and Redis has keys with a TTL. */
     bool is_fork_at_risk;    /* A Redis snapshot or AOF rewrite could run out of memory. */
 };
 
@@ -55,17 +60,20 @@ struct limit_setup;
 void growth_sample(struct growth *growth, const struct limit_setup *setup, struct world *world,
                    uint64_t measured_ns);
 struct growth_forecast growth_predict(const struct growth *growth, const struct goals *goals,
-                                      struct world *world, int64_t p99_ns);
+                                      struct world *world, int64_t p99_ns, uint64_t soak_ns);
 void growth_release(struct growth *growth);
 
-/* Returns whether a resource other than latency runs out within LIMIT_SOAK_NS. */
+/* Returns whether a resource runs out too soon for the load to count as a limit. */
 bool growth_runs_out_soon(const struct growth_forecast *forecast);
 /* Returns whether a longer run could end differently. */
 bool growth_needs_soak(const struct growth_forecast *forecast);
 
 /* Returns the resource's name in JSON. */
 const char *growth_resource_name(enum growth_resource resource);
-/* Appends "At this load, cache runs out of memory in about 6 s."  There must be a resource. */
+/* Appends "cache runs out of memory in about 6 s".  There must be a resource. */
+void growth_exhaustion_append(struct text *text, enum growth_resource resource, const char *owner,
+                              uint64_t after_ns, enum language language);
+/* Appends that as a sentence, which begins with "At this load". */
 void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
                             enum language language);
 

@@ -9,8 +9,8 @@ static const struct {
 } growth_texts[] = {
     [GROWTH_PORTS] = {"ports", {"{0} runs out of ephemeral ports", "{0}의 임시 포트가 고갈됩니다"}},
     [GROWTH_GENERATOR_PORTS] = {"ports",
-                                {"{0} would run out of ports with its original range",
-                                 "{0}의 원래 포트 범위가 고갈됩니다"}},
+                                {"{0} runs out of ephemeral ports",
+                                 "{0}의 임시 포트가 고갈됩니다"}},
     [GROWTH_CONNECTIONS] = {"connections",
                             {"{0} reaches its connection limit",
                              "{0}의 커넥션이 한도에 도달합니다"}},
@@ -36,20 +36,27 @@ const char *growth_resource_name(enum growth_resource resource)
     return growth_texts[resource].name;
 }
 
-void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
-                            enum language language)
+void growth_exhaustion_append(struct text *text, enum growth_resource resource, const char *owner,
+                              uint64_t after_ns, enum language language)
 {
     char clause[NAME_BYTES + 128];
-    uint64_t count = (forecast->after_ns + SECOND_NS / 2) / SECOND_NS;
+    uint64_t count = (after_ns + SECOND_NS / 2) / SECOND_NS;
     const char *unit = tr(language, " s", "초");
-    assert(forecast->resource != GROWTH_NONE);
-    if (forecast->after_ns > LIMIT_SOAK_NS) {
+    assert(resource != GROWTH_NONE);
+    if (count > 120) {
         count = (count + 30) / 60;
         unit = tr(language, " min", "분");
     }
-    TEXT_TEMPLATE(&TEXT_CLEARED(clause), growth_texts[forecast->resource].clause[language],
-                  forecast->owner);
-    TEXT_TEMPLATE(
-        text, tr(language, "At this load, {0} in about {1}{2}.", "이 부하에서는 약 {1}{2} 뒤 {0}."),
-        clause, GROUPED(count), unit);
+    TEXT_TEMPLATE(&TEXT_CLEARED(clause), growth_texts[resource].clause[language], owner);
+    TEXT_TEMPLATE(text, tr(language, "{0} in about {1}{2}", "약 {1}{2} 뒤 {0}"), clause,
+                  GROUPED(count), unit);
+}
+
+void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
+                            enum language language)
+{
+    text_add(text, tr(language, "At this load, ", "이 부하에서는 "));
+    growth_exhaustion_append(text, forecast->resource, forecast->owner, forecast->after_ns,
+                             language);
+    text_add_char(text, '.');
 }

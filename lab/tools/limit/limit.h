@@ -105,12 +105,25 @@ struct limit_retest {
     struct goals_judgment judgment;
 };
 
+/* The lowest and the highest value of a duration among the servers. */
+struct limit_cpu_range {
+    uint64_t min_ns, max_ns;
+};
+
+/* The CPU time that the servers' settings assume, which the limit usually depends on. */
+struct limit_assumed_cpu {
+    bool has_servers, has_routes;
+    bool is_per_message; /* The load consists of WebSocket messages instead of requests. */
+    struct limit_cpu_range request, delivery;
+};
+
 struct limit_result {
     enum limit_stage stage;
     enum limit_outcome outcome;
     struct error error;
     struct limit_load_setting load_setting;
     struct goals goals;
+    struct limit_assumed_cpu assumed_cpu;
     struct limit_schedule schedule;
     struct limit_trial trials[LIMIT_TRIALS_MAX];
     uint32_t trial_count;
@@ -188,7 +201,8 @@ void limit_append_conclusion(struct text *text, const struct limit_result *resul
 /* Appends "All 5 runs of 20 to 120 s passed." */
 void limit_evidence_append(struct text *text, const struct limit_result *result,
                            enum language language);
-/* Continues a headline with that sentence, and with the resource that will run out. */
+/* Continues a headline with the assumed CPU time, that sentence, and a resource that runs out
+ * later. */
 void limit_caveats_append(struct text *text, const struct limit_result *result,
                           enum language language);
 /* Appends the changes as commands, such as "set chat maxThreads=400". */

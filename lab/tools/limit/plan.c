@@ -47,15 +47,19 @@ static void prefetch_next_steps(struct limit_trial_pool *pool, struct bisection 
     }
 }
 
-/* Requests the step. With `needs_full_run`, also requests its full run if the verdict came from
- * a short run. */
+/* Requests the step. With `needs_full_run`, a short run is repeated at full length, and a predicted
+ * failure as a soak run. */
 static const struct limit_verdict *request_search_step(struct limit_trial_pool *pool,
                                                        struct limit_step step, bool needs_full_run)
 {
     const struct limit_verdict *verdict = limit_request_step(pool, &step);
     step.short_ns = 0;
-    return verdict && verdict->is_short && needs_full_run ? limit_request_step(pool, &step)
-                                                          : verdict;
+    if (verdict && verdict->is_short && needs_full_run)
+        verdict = limit_request_step(pool, &step);
+    step.is_soak = true;
+    if (verdict && verdict->is_predicted && needs_full_run)
+        verdict = limit_request_step(pool, &step);
+    return verdict;
 }
 
 struct limit_trial *limit_record_run(struct limit_result *result, uint64_t load, uint32_t fix_count,
@@ -99,17 +103,19 @@ static bool narrow_gap(struct limit_search *search, uint64_t start, uint32_t fix
     return true;
 }
 
-/* Repeats a bound at full length if a short run set it.  Returns false until that run is done. */
+/* Repeats a bound in a longer run if a short run or a forecast set it.  Returns false until that
+ * run is done. */
 static bool confirm_bound(struct limit_search *search, uint32_t fix_count, uint64_t load,
                           const struct limit_verdict **bound)
 {
     struct limit_result *result = &search->result;
+    if (!*bound || (!(*bound)->is_short && !(*bound)->is_predicted))
+        return true;
     const struct limit_step step = {.load = load,
                                     .changes = &search->changes,
+                                    .is_soak = (*bound)->is_predicted,
                                     .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
-    if (!*bound || !(*bound)->is_short)
-        return true;
-    if (!(*bound = limit_request_step(&search->pool, &step))) {
+    if (!(*bound = request_search_step(&search->pool, step, true))) {
         result->pending_load = result->pending_load ? result->pending_load : load;
         return false;
     }
@@ -212,6 +218,23 @@ static void mark_generator_failures(struct limit_result *result, uint32_t fix_co
             result->trials[i].was_generator_limited = true;
 }
 
+/* Real users have addresses of their own, so the load generator may reuse its ports. */
+static bool fix_generator_ports(const struct limit_search *search,
+                                const struct limit_verdict *failed, struct limit_changes *fix)
+{
+    const struct world *world = limit_trial_pool_world(&search->pool);
+    const char *host = search->pool.setup.generator;
+    if (failed->forecast.resource != GROWTH_GENERATOR_PORTS ||
+        !growth_runs_out_soon(&failed->forecast))
+        return false;
+    struct limit_change *change = &fix->list[fix->count++];
+    *change = (struct limit_change){.key = "tcp_tw_reuse", .value = "1"};
+    text_add(&TEXT(change->component), host);
+    text_add_u64(&TEXT(change->old_value),
+                 parameter_by_name(world, component_find(world, host), change->key));
+    return true;
+}
+
 enum found { FOUND_NOTHING, FOUND_GAP, FOUND_BOTTLENECK };
 
 /* Finds the limit with the first `fix_count` bottlenecks fixed, and the bottleneck at that
@@ -223,7 +246,6 @@ static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_
     struct limit_result *result = &search->result;
     struct limit_bottleneck *bottleneck = &result->bottlenecks[fix_count];
     for (uint32_t generator_fixes = 0;; generator_fixes++) {
-        bool is_generator = false;
         if (!fix_count)
             result->stage = LIMIT_SEARCHING;
         if (!find_gap(search, start, fix_count, gap))
@@ -234,8 +256,9 @@ static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_
             return FOUND_BOTTLENECK;
         memset(bottleneck, 0, sizeof *bottleneck);
         bottleneck->limit = LIMIT_UNKNOWN;
-        if (!limit_bottleneck_find(&search->pool, &search->changes, gap->low, gap->high,
-                                   fix_count == 0, bottleneck, &is_generator))
+        bool is_generator = fix_generator_ports(search, gap->high_verdict, &bottleneck->fix);
+        if (!is_generator && !limit_bottleneck_find(&search->pool, &search->changes, gap,
+                                                    fix_count == 0, bottleneck, &is_generator))
             return FOUND_GAP;
         if (!is_generator || generator_fixes == MAX_GENERATOR_FIXES) {
             /* If no bottlenecks were requested, this only checked for the load generator. */
@@ -340,6 +363,7 @@ void limit_plan(struct limit_search *search)
     memset(result, 0, sizeof *result);
     result->load_setting = setup->load_setting;
     result->goals = setup->goals;
+    result->assumed_cpu = setup->assumed_cpu;
     result->schedule = setup->schedule;
     memcpy(result->generator, setup->generator, sizeof result->generator);
     limit_mitigations_find(&result->mitigations, limit_trial_pool_world(&search->pool),

@@ -164,7 +164,7 @@ static void append_print_option(struct text *text, const struct limit_result *re
     const struct goal_violation *violation = result->at_failure.violations;
     char word[sizeof result->goals.custom->condition];
     struct text metric = TEXT_CLEARED(word);
-    if (result->at_failure.count == 0)
+    if (result->at_failure.count == 0 || violation->kind == GOAL_RUNS_OUT)
         return;
     if (violation->kind == GOAL_CUSTOM) {
         metric_name_append(&metric, &result->goals.custom[violation->goal_index].parsed.metric);
@@ -394,7 +394,7 @@ void limit_write_json(FILE *file, const struct limit_result *result, const char 
                       const char *script)
 {
     struct json json = {.file = file};
-    char buffer[1024];
+    char buffer[2048];
     struct text text = TEXT(buffer);
     bool found = result->outcome == LIMIT_FOUND;
     json_open(&json, NULL, '{');

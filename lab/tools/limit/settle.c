@@ -12,6 +12,8 @@
 
 #include "lab/tools/limit/worker.h"
 #include "sim/client/client.h"
+#include "sim/engine/minmax.h"
+#include "sim/server/server.h"
 
 #define FAULT_DETECTION_NS (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
 #define STARTUP_MAX_NS     (3600 * SECOND_NS)
@@ -22,6 +24,8 @@
 #define MAX_WARM_UP_LOADS 4
 /* How long to wait for a moment without a queue. */
 #define DRAIN_WAIT_NS (6 * SECOND_NS)
+/* After this many messages per room on average, fewer than 0.1% of the rooms are still silent. */
+#define CHAT_MESSAGES_PER_ROOM 7
 
 /* --- Pausing and resuming the clients --------------------------------------------------------- */
 
@@ -77,8 +81,9 @@ void warm_up_resume_clients(struct limit_worker *worker, struct session *session
                                strcmp(name, setup->load_setting.component) == 0 &&
                                strcmp(parameter->name, setup->load_setting.key) == 0;
         /* A client with `count` keeps its requests for the step. */
-        bool stays_paused = worker->phase == PHASE_WARMING_UP &&
-                            parameter_get(world, saved->client, CLIENT_REQUESTS) != UINT64_MAX;
+        bool stays_paused =
+            (worker->phase == PHASE_WARMING_UP || worker->phase == PHASE_CHATTING) &&
+            parameter_get(world, saved->client, CLIENT_REQUESTS) != UINT64_MAX;
         if (is_load_setting || stays_paused ||
             parameter_get(world, saved->client, saved->parameter) == saved->value)
             continue;
@@ -122,8 +127,10 @@ void warm_up_begin(struct limit_worker *worker)
         return;
     }
     worker->phase = PHASE_STARTING;
-    /* A spike belongs to the step, so the warm-up has no load. */
-    if (world_of(warm_up->session)->shapes.count)
+    /* A spike belongs to the step, so the warm-up has no load. Users who poll all connect in the
+     * step, because two groups would each cause a smaller burst. */
+    if (world_of(warm_up->session)->shapes.count ||
+        (setup->poll_interval_ns && setup->load_setting.unit == LIMIT_USERS))
         warm_up->failed_halvings = UINT64_MAX;
     warm_up->halvings = choose_halvings(worker);
     for (uint32_t i = 0; warm_up->changes && i < warm_up->changes->count; i++) {
@@ -246,4 +253,63 @@ void warm_up_tick(struct limit_worker *worker)
         worker->warm_up.is_ready = true;
     else
         start_warm_up_load(worker);
+}
+
+/* --- Warming the brokers' caches -------------------------------------------------------------- */
+
+static uint32_t next_scanning_broker(const struct world *world, uint32_t id)
+{
+    while ((id = component_next(world, id, KIND_SERVER)) != 0)
+        if (parameter_is_set_to(world, id, "stack", "stomp") &&
+            parameter_get(world, id, SERVER_BROKER_SCAN_COST) != 0)
+            break;
+    return id;
+}
+
+/* Every user sends once in each interval, so a large room needs only a part of one. */
+static uint64_t compute_chat_duration_ns(const struct world *world)
+{
+    uint64_t longest_ns = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const uint64_t rate = parameter_get(world, id, CLIENT_SEND);
+        const uint64_t room = parameter_get(world, id, CLIENT_ROOM);
+        if (parameter_get(world, id, CLIENT_OP) == CLIENT_OP_WS && rate != 0)
+            longest_ns =
+                max_u64(longest_ns, RATE_PERIOD / rate / max_u64(room, CHAT_MESSAGES_PER_ROOM) *
+                                        CHAT_MESSAGES_PER_ROOM);
+    }
+    return min_u64(longest_ns, STARTUP_MAX_NS);
+}
+
+/* Real rooms are cached one by one over hours. Here their first messages come within seconds, so
+ * the scans that they cause are free. */
+bool warm_up_begin_chat(struct limit_worker *worker)
+{
+    const struct limit_setup *setup = worker->setup;
+    struct world *world = world_of(worker->session);
+    /* A spike belongs to the measurement, and would be over by then. */
+    if (world->shapes.count || !next_scanning_broker(world, 0))
+        return false;
+
+    worker->phase = PHASE_CHATTING;
+    for (uint32_t id = 0; (id = next_scanning_broker(world, id)) != 0;)
+        step_set(worker, worker->session, component_at(world, id)->name, "broker_scan_cost", "0s");
+    if (setup->load_setting.unit == LIMIT_MESSAGES_PER_USER)
+        step_set_load(worker, worker->session, worker->step.load);
+    warm_up_resume_clients(worker, worker->session);
+    worker->until_ns = world->now_ns + compute_chat_duration_ns(world) + TICK_NS;
+    worker->check_ns = world->now_ns + SECOND_NS;
+    return true;
+}
+
+void warm_up_end_chat(struct limit_worker *worker)
+{
+    const struct world *original = world_of(worker->warm_up.session);
+    char cost[48];
+    for (uint32_t id = 0; (id = next_scanning_broker(original, id)) != 0;) {
+        value_add_exact(&TEXT_CLEARED(cost), parameter_get(original, id, SERVER_BROKER_SCAN_COST),
+                        UNIT_DURATION, NULL);
+        step_set(worker, worker->session, component_at(original, id)->name, "broker_scan_cost",
+                 cost);
+    }
 }

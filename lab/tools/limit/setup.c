@@ -11,6 +11,8 @@
 #include "lab/tools/limit/trial_pool.h"
 #include "sim/engine/need.h"
 #include "sim/client/client.h"
+#include "sim/engine/minmax.h"
+#include "sim/server/server.h"
 
 #define LINE_BYTES         (2 * COMMAND_BYTES)
 #define MAX_SEARCH_LOAD    1000000000000u
@@ -361,6 +363,38 @@ static bool widen_port_range(struct setup_state *state, uint32_t client)
     return add_start_command(state, NULL, line);
 }
 
+static struct limit_cpu_range find_cpu_range(const struct world *world, unsigned parameter)
+{
+    struct limit_cpu_range range = {.min_ns = UINT64_MAX};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        range.min_ns = min_u64(range.min_ns, parameter_get(world, id, parameter));
+        range.max_ns = max_u64(range.max_ns, parameter_get(world, id, parameter));
+    }
+    return range;
+}
+
+static struct limit_assumed_cpu find_assumed_cpu(const struct world *world, uint32_t client)
+{
+    const uint64_t op = parameter_get(world, client, CLIENT_OP);
+    const bool is_per_message =
+        op == CLIENT_OP_WS ||
+        (op == CLIENT_OP_LOCATION && parameter_is_set_to(world, client, "mode", "ws"));
+    return (struct limit_assumed_cpu){
+        .has_servers = component_next(world, 0, KIND_SERVER) != 0,
+        .has_routes = component_next(world, 0, KIND_ROUTE) != 0,
+        .is_per_message = is_per_message,
+        .request = find_cpu_range(world, is_per_message ? SERVER_MESSAGE_COST : SERVER_SERVICE),
+        .delivery = find_cpu_range(world, SERVER_DELIVERY_COST)};
+}
+
+static uint64_t find_poll_interval_ns(const struct world *world)
+{
+    uint64_t longest_ns = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        longest_ns = max_u64(longest_ns, parameter_by_name(world, id, "catch_up_interval"));
+    return min_u64((longest_ns + SECOND_NS - 1) / SECOND_NS * SECOND_NS, LIMIT_SOAK_NS);
+}
+
 static bool choose_raised_setting(struct setup_state *state)
 {
     struct world *world = limit_trial_pool_world(state->pool);
@@ -380,7 +414,11 @@ static bool choose_raised_setting(struct setup_state *state)
     if (state->options->raise && !find_raised_setting(state, &id, &index))
         return false;
     init_raised_setting(state->setup, world, id, index);
-    return widen_port_range(state, component_at(world, id)->kind == KIND_CLIENT ? id : client);
+    if (component_at(world, id)->kind == KIND_CLIENT)
+        client = id;
+    state->setup->poll_interval_ns = find_poll_interval_ns(world);
+    state->setup->assumed_cpu = find_assumed_cpu(world, client);
+    return widen_port_range(state, client);
 }
 
 void limit_append_load_command(struct text *text, const struct limit_setup *setup, uint64_t load)

@@ -16,8 +16,9 @@ bool short_run_is_possible(const struct limit_setup *setup, const struct world *
     bool is_traffic = unit == LIMIT_REQUESTS || unit == LIMIT_WRITES || unit == LIMIT_MESSAGES ||
                       unit == LIMIT_USERS;
     /* A trend says nothing about a custom goal, or about a system that changes during the run. */
-    bool is_steady = !setup->timed_commands.count && !world->shapes.count &&
-                     !component_next(world, 0, KIND_HPA) && !component_next(world, 0, KIND_ASG);
+    bool is_steady = !setup->timed_commands.count && !setup->poll_interval_ns &&
+                     !world->shapes.count && !component_next(world, 0, KIND_HPA) &&
+                     !component_next(world, 0, KIND_ASG);
     return load >= HIGH_LOAD && is_traffic && is_steady && !setup->goals.count;
 }
 
@@ -61,6 +62,9 @@ bool short_run_end_if_passing(struct limit_worker *worker)
     if ((uint64_t)judgment.p99_ns *
             (compute_run_length_ns(requests, verdict->measured_ns) / TICK_NS) >
         GOALS_P99_NS * (verdict->measured_ns / TICK_NS))
+        return false;
+    const struct growth_forecast forecast = step_predict(worker, 0);
+    if (growth_runs_out_soon(&forecast))
         return false;
     verdict->judgment = judgment;
     verdict->has_passed = verdict->is_short = true;

@@ -5,6 +5,7 @@
 #include "lab/tools/limit/short_run.h"
 #include "lab/tools/limit/worker.h"
 #include "sim/client/client.h"
+#include "sim/engine/minmax.h"
 
 #define EXTEND_MAX_NS (3600 * SECOND_NS) /* A longer run is not doubled again. */
 #define QUEUE_NOISE   20                 /* This many requests may be waiting by chance. */
@@ -160,7 +161,29 @@ static uint64_t plain_run_ns(const struct limit_worker *worker)
                            : violation->kind == GOAL_OVERLOADED || violation->kind == GOAL_SLOW ||
                                  violation->kind >= GOAL_BACKLOG_GROWS;
     uint64_t from_ns = is_queueing ? session_now(warm_up->session) : warm_up->load_start_ns;
-    return warm_up->lead_ns + worker->began_ns - from_ns + worker->planned_ns;
+    uint64_t length_ns = worker->planned_ns;
+    if (violation->kind == GOAL_RUNS_OUT) /* The margin allows for the forecast's error. */
+        length_ns = (uint64_t)violation->actual / 4 * 5;
+    return warm_up->lead_ns + worker->began_ns - from_ns + length_ns;
+}
+
+static uint64_t project_soak_requests(const struct limit_worker *worker)
+{
+    return (uint64_t)step_count_requests(worker) * (LIMIT_SOAK_NS / TICK_NS) /
+           (worker->verdict.measured_ns / TICK_NS);
+}
+
+static uint64_t max_soak_ns(const struct limit_worker *worker)
+{
+    if (project_soak_requests(worker) > SOAK_REQUESTS)
+        return LIMIT_HIGH_LOAD_SOAK_NS;
+    return LIMIT_SOAK_NS;
+}
+
+struct growth_forecast step_predict(const struct limit_worker *worker, int64_t p99_ns)
+{
+    return growth_predict(&worker->growth, &worker->setup->goals, world_of(worker->session), p99_ns,
+                          max_soak_ns(worker));
 }
 
 static void record_pass(struct limit_worker *worker)
@@ -168,24 +191,47 @@ static void record_pass(struct limit_worker *worker)
     struct limit_verdict *verdict = &worker->verdict;
     verdict->last_pass_ns = verdict->measured_ns;
     verdict->last_pass = verdict->judgment;
-    verdict->forecast = growth_predict(&worker->growth, &worker->setup->goals,
-                                       world_of(worker->session), verdict->judgment.p99_ns);
+    verdict->forecast = step_predict(worker, verdict->judgment.p99_ns);
     verdict->was_at_risk |= verdict->forecast.is_latency_at_risk;
+    verdict->depends_on_bursts =
+        verdict->was_at_risk && project_soak_requests(worker) <= MEASURE_REQUESTS;
 }
 
 static bool soak_continues(const struct limit_worker *worker)
 {
     const struct growth_forecast *forecast = &worker->verdict.forecast;
-    if (!worker->step.is_soak || worker->planned_ns >= LIMIT_SOAK_NS)
+    const bool runs_out = growth_runs_out_soon(forecast) && forecast->resource != GROWTH_LATENCY;
+    if (!worker->step.is_soak || worker->planned_ns >= max_soak_ns(worker))
         return false;
     /* A run enforces neither of these limits, so a longer one would not confirm them. */
-    if (growth_runs_out_soon(forecast) &&
+    if (runs_out &&
         (forecast->resource == GROWTH_GENERATOR_PORTS || forecast->resource == GROWTH_DIRTY_PAGES))
         return false;
     if (step_count_requests(worker) < SOAK_REQUESTS)
-        return growth_needs_soak(forecast);
-    return (forecast->is_latency_at_risk || forecast->is_fork_at_risk) &&
-           !growth_runs_out_soon(forecast);
+        return growth_needs_soak(forecast) || worker->verdict.depends_on_bursts;
+    if (runs_out)
+        return forecast->may_expire;
+    return forecast->is_latency_at_risk || forecast->is_fork_at_risk;
+}
+
+/* Ends a run that has met its goals so far. A queue varies by chance, so only a soak run is long
+ * enough to fail for its trend. */
+static void judge_forecast(struct limit_worker *worker)
+{
+    struct limit_verdict *verdict = &worker->verdict;
+    const struct growth_forecast *forecast = &verdict->forecast;
+    verdict->has_passed = !growth_runs_out_soon(forecast) ||
+                          (forecast->resource == GROWTH_LATENCY && !worker->step.is_soak);
+    if (verdict->has_passed)
+        return;
+
+    struct goal_violation *violation = verdict->judgment.violations;
+    *violation = (struct goal_violation){.kind = GOAL_RUNS_OUT,
+                                         .actual = (int64_t)forecast->after_ns,
+                                         .reference = forecast->resource};
+    memcpy(violation->component, forecast->owner, NAME_BYTES);
+    verdict->judgment.count = 1;
+    verdict->is_predicted = !worker->step.is_soak;
 }
 
 /* Judges the run at its planned end, or doubles its length if something may be growing. */
@@ -205,15 +251,16 @@ static bool finish_or_extend(struct limit_worker *worker)
         return true;
     if (is_known) {
         record_pass(worker);
-        worker->verdict.has_passed = !soak_continues(worker);
-        if (worker->verdict.has_passed)
+        if (!soak_continues(worker)) {
+            judge_forecast(worker);
             return true;
+        }
     }
     goals_mark_halfway(&worker->measurement, worker->session);
     backlogs_mark_halfway(&worker->backlogs);
     worker->planned_ns *= 2;
-    if (is_known && worker->planned_ns > LIMIT_SOAK_NS)
-        worker->planned_ns = LIMIT_SOAK_NS;
+    if (is_known)
+        worker->planned_ns = min_u64(worker->planned_ns, max_soak_ns(worker));
     return false;
 }
 
@@ -223,7 +270,8 @@ static void measure_tick(struct limit_worker *worker)
     /* The request rate in the first half of the minimum length determines the planned length. */
     if (verdict->measured_ns == MEASURE_MIN_NS / 2 && worker->setup->timed_commands.count == 0)
         worker->planned_ns =
-            compute_run_length_ns(step_count_requests(worker), verdict->measured_ns);
+            max_u64(compute_run_length_ns(step_count_requests(worker), verdict->measured_ns),
+                    worker->setup->poll_interval_ns);
     backlogs_sample(&worker->backlogs, world_of(worker->session), verdict->measured_ns,
                     worker->planned_ns);
     if (verdict->measured_ns == worker->planned_ns / 2) {
@@ -232,7 +280,7 @@ static void measure_tick(struct limit_worker *worker)
     }
     if (!worker->setup->goals.count)
         goals_workers_sample(&worker->measurement, world_of(worker->session));
-    if (worker->step.purpose == LIMIT_FOR_SEARCH || worker->step.is_soak)
+    if (!worker->step.ignores_trends)
         growth_sample(&worker->growth, worker->setup, world_of(worker->session),
                       verdict->measured_ns);
     bool is_done = should_end_early(worker);
@@ -269,7 +317,7 @@ static void count_begin(struct limit_worker *worker)
     memset(worker->verdict.max_percent, 0, sizeof worker->verdict.max_percent);
     worker->began_ns = session_now(worker->session);
     worker->until_ns = worker->began_ns + TICK_NS;
-    worker->planned_ns = MEASURE_MAX_NS;
+    worker->planned_ns = max_u64(MEASURE_MAX_NS, setup->poll_interval_ns);
     worker->requests_before = clients_sum(world_of(worker->session), goals_request_count);
     if (!goals_begin(&worker->measurement, &setup->goals, worker->session))
         abort();
@@ -288,6 +336,24 @@ static void count_begin(struct limit_worker *worker)
         run_step_command(worker, worker->session, setup->timed_commands.items[i]);
 }
 
+static void chat_or_count(struct limit_worker *worker)
+{
+    if (!warm_up_begin_chat(worker))
+        count_begin(worker);
+}
+
+/* An overload ends the chat early, because the measurement then fails at once. */
+static void chat_tick(struct limit_worker *worker)
+{
+    struct world *world = world_of(worker->session);
+    worker->check_ns += SECOND_NS;
+    if (world->now_ns < worker->until_ns && !step_queue_buildup(world) &&
+        !short_run_has_lost_users(worker))
+        return;
+    warm_up_end_chat(worker);
+    count_begin(worker);
+}
+
 static void copy_warmed_world(struct limit_worker *worker)
 {
     const struct session_options options = {.alone = true, .spare = worker->spare_session};
@@ -304,7 +370,7 @@ static void copy_warmed_world(struct limit_worker *worker)
     uint64_t think_ns =
         load_setting->unit == LIMIT_CONNECTIONS ? parameter_get(world, id, CLIENT_THINK) : 0;
     if (load_setting->unit != LIMIT_USERS && !think_ns) {
-        count_begin(worker);
+        chat_or_count(worker);
         return;
     }
     /* Additional WebSocket and location users connect without sending. Additional users of a
@@ -324,11 +390,13 @@ static void on_step_deadline(struct limit_worker *worker)
         warm_up_tick(worker);
         if (worker->warm_up.is_ready)
             copy_warmed_world(worker);
+    } else if (worker->phase == PHASE_CHATTING) {
+        chat_tick(worker);
     } else if (worker->check_ns < worker->until_ns) {
         worker->check_ns += SECOND_NS;
         short_run_end_if_stalled(worker);
     } else if (worker->phase == PHASE_CONNECTING) {
-        count_begin(worker);
+        chat_or_count(worker);
     } else {
         worker->verdict.measured_ns = worker->until_ns - worker->began_ns;
         worker->until_ns += TICK_NS;

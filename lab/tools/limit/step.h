@@ -59,7 +59,8 @@ struct limit_step {
     /* A short run (see short_run.h) may pass from this time on.  With TIME_NEVER it may only fail
      * early, and with 0 it is a full run. */
     uint64_t short_ns;
-    bool is_soak; /* The run is extended up to LIMIT_SOAK_NS while something grows. */
+    bool is_soak;        /* The run is extended up to LIMIT_SOAK_NS while something grows. */
+    bool ignores_trends; /* A resource that is only predicted to run out does not fail the run. */
     enum limit_purpose purpose;
     /* An optional observer. It is called when the measurement begins (`measured_ns` is 0), every
      * second, and at the end, from any thread. It must not modify the session. `notes` has
@@ -91,15 +92,18 @@ struct limit_verdict {
     bool has_passed; /* The step passed. In a recovery test, the system recovered. */
     /* A change or the load was rejected, or the world reached a size limit. See `error`. */
     bool refused;
-    bool is_short; /* The run stopped at a clear trend, so a full run might end differently. */
+    bool is_short;     /* The run stopped at a clear trend, so a full run might end differently. */
+    bool is_predicted; /* The run failed only by a forecast, which a soak run might refute. */
     struct error error;
     struct goals_judgment judgment;
     /* These describe the last time that the run passed, because a soak run may fail later. */
     uint64_t last_pass_ns;
     struct goals_judgment last_pass;
-    struct growth_forecast forecast; /* Only LIMIT_FOR_SEARCH has one. */
-    /* Some forecast predicted that p99 might miss its goal within LIMIT_SOAK_NS. */
+    struct growth_forecast forecast; /* It is also set when it has failed the run. */
+    /* Some forecast predicted that p99 might miss its goal within a soak run. */
     bool was_at_risk;
+    /* It was at risk under a load so low that a few bursts decide p99, so a pass may be luck. */
+    bool depends_on_bursts;
     /* The limit as estimated from the throughput of a failed run under a high load, or 0. */
     uint64_t estimate;
     uint64_t overload_ns; /* In a recovery test, the length of the overload. */

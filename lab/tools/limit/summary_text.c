@@ -109,11 +109,8 @@ void limit_append_conclusion(struct text *text, const struct limit_result *resul
     else if (result->at_failure.count)
         goals_append_violation(&reason_text, &result->goals, &result->at_failure.violations[0],
                                language);
-    const char *format = conclusion_templates[result->outcome][language];
-    if (found && growth_runs_out_soon(&result->forecast))
-        format = tr(language, "The limit is about {0}, but only for a short burst.",
-                    "한계는 {0}이지만, 이 부하는 잠시만 버틸 수 있습니다.");
-    TEXT_TEMPLATE(text, format, load, reason, result->generator);
+    TEXT_TEMPLATE(text, conclusion_templates[result->outcome][language], load, reason,
+                  result->generator);
     if (found && result->stage > LIMIT_DIAGNOSING && reason[0])
         text_printf(text,
                     has_bottleneck ? tr(language, " Bottleneck: %s.", " 병목은 %s입니다.")
@@ -143,11 +140,42 @@ void limit_evidence_append(struct text *text, const struct limit_result *result,
                   GROUPED(result->seeds), length);
 }
 
+static void append_cpu_range(struct text *text, struct limit_cpu_range range,
+                             enum language language)
+{
+    value_add_screen(text, &(struct value){.unit = UNIT_DURATION, .number = (int64_t)range.min_ns});
+    if (range.min_ns == range.max_ns)
+        return;
+    text_add(text, tr(language, " to ", "~"));
+    value_add_screen(text, &(struct value){.unit = UNIT_DURATION, .number = (int64_t)range.max_ns});
+}
+
+static void append_assumed_cpu(struct text *text, const struct limit_assumed_cpu *cpu,
+                               enum language language)
+{
+    char request[64], delivery[64];
+    const char *routes =
+        cpu->has_routes ? tr(language, ", plus the routes' steps", "라우트의 단계 외에 ") : "";
+    const char *format = tr(language, " This assumes {0} of CPU time per request (service){2}.",
+                            " {2}요청당 CPU 시간을 {0}로 가정했습니다(service).");
+    if (cpu->is_per_message)
+        format = tr(
+            language,
+            " This assumes {0} of CPU time per message (message_cost) and {1} per delivery "
+            "(delivery_cost){2}.",
+            " {2}CPU 시간을 메시지당 {0}(message_cost), 전달당 {1}(delivery_cost)로 가정했습니다.");
+    append_cpu_range(&TEXT_CLEARED(request), cpu->request, language);
+    append_cpu_range(&TEXT_CLEARED(delivery), cpu->delivery, language);
+    TEXT_TEMPLATE(text, format, request, delivery, routes);
+}
+
 void limit_caveats_append(struct text *text, const struct limit_result *result,
                           enum language language)
 {
     if (!result->limit)
         return;
+    if (result->assumed_cpu.has_servers)
+        append_assumed_cpu(text, &result->assumed_cpu, language);
     text_add_char(text, ' ');
     limit_evidence_append(text, result, language);
     if (result->load_setting.unit == LIMIT_USERS)

@@ -56,6 +56,10 @@ struct limit_setup {
     struct limit_change ports;
     uint64_t original_ports;
     struct goals goals;
+    /* The longest interval at which chat users poll for missed messages, or 0. Users who connected
+     * together also poll together, so a run has to include such a burst. */
+    uint64_t poll_interval_ns;
+    struct limit_assumed_cpu assumed_cpu;
 };
 
 struct limit_trial_pool {

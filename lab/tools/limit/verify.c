@@ -3,6 +3,7 @@
 
 #include "lab/tools/limit/bisection.h"
 #include "lab/tools/limit/bottleneck.h"
+#include "lab/tools/limit/worker.h"
 
 #define SHORT_SEED_NS      (500 * MS_NS)
 #define VERIFY_SMALL_STEPS 3 /* Chance seldom explains more, so each further step is doubled. */
@@ -36,10 +37,8 @@ static bool verify_first_seed(struct limit_search *search, uint64_t load, struct
     const struct limit_verdict *run = check->first;
     if (!run)
         return false;
-    /* A lower load would only fill the resource later, so the result names it instead.  A run that
-     * outgrew the simulator counts for as long as it passed. */
-    bool is_explained = growth_runs_out_soon(&run->forecast) || (run->refused && run->last_pass_ns);
-    if (!run->has_passed && !is_explained)
+    /* A run that outgrew the simulator counts for as long as it passed. */
+    if (!run->has_passed && !(run->refused && run->last_pass_ns))
         check->failed = run;
     check->min_run_ns = check->max_run_ns = run->last_pass_ns;
     return true;
@@ -51,10 +50,11 @@ static bool verify_other_seeds(struct limit_search *search, uint64_t load, struc
     struct limit_step step = {.load = load, .changes = &search->changes, .purpose = LIMIT_FOR_SEED};
     /* A seed may pass early only if the first one was never close to failing. */
     if (limit_allows_short_run(&search->pool, load) &&
-        limit_failure_is_overload(&result->at_failure) && !check->first->was_at_risk &&
-        !growth_runs_out_soon(&check->first->forecast))
+        limit_failure_is_overload(&result->at_failure) && !check->first->was_at_risk)
         step.short_ns =
             result->load_setting.unit == LIMIT_USERS ? LIMIT_SHORT_USERS_NS : SHORT_SEED_NS;
+    step.is_soak = check->first->depends_on_bursts;
+    step.ignores_trends = !step.is_soak;
     for (step.seed = 1; step.seed < search->seeds && !check->failed; step.seed++) {
         const struct limit_verdict *run = limit_request_step(&search->pool, &step);
         if (!run) {
@@ -167,7 +167,8 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
     const struct limit_step retest = {.load = result->retest.load,
                                       .seed = seed,
                                       .changes = &search->changes,
-                                      .is_soak = seed == 0};
+                                      .is_soak =
+                                          seed == 0 || result->retest.after_ns > MEASURE_MAX_NS};
     return limit_bottleneck_find_for_retest(&search->pool, &retest, passed,
                                             &result->bottlenecks[0]);
 }

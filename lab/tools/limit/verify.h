@@ -1,6 +1,6 @@
 /*
  * Verifies the limit that the first seed found.  A load is verified if every seed passes it, and if
- * it either lasts in a soak run or has a known resource that runs out.
+ * it lasts in a soak run where something grows.
  */
 #ifndef LAB_TOOLS_LIMIT_VERIFY_H
 #define LAB_TOOLS_LIMIT_VERIFY_H

@@ -21,6 +21,7 @@ enum phase {
     PHASE_STARTING,
     PHASE_WARMING_UP,
     PHASE_CONNECTING,
+    PHASE_CHATTING,
     PHASE_COUNTS,
     PHASE_FINISHED
 };
@@ -119,6 +120,9 @@ int64_t step_count_requests(const struct limit_worker *worker);
 /* Records the fewest free ports, and calls the step's own observer. */
 void step_observe(struct limit_worker *worker);
 
+/* Predicts from the samples so far. */
+struct growth_forecast step_predict(const struct limit_worker *worker, int64_t p99_ns);
+
 /* --- overload_trial.c ------------------------------------------------------------------------- */
 void overload_tick(struct limit_worker *worker);
 
@@ -140,6 +144,10 @@ uint64_t client_connect_duration_ns(const struct world *world, uint32_t client);
 void warm_up_pause_clients(struct limit_worker *worker, struct session *session);
 /* Restores the clients' saved rates, except for the raised setting. */
 void warm_up_resume_clients(struct limit_worker *worker, struct session *session);
+/* Lets the step's users chat until until_ns, so that the brokers cache their rooms. Returns false,
+ * and changes nothing, if no broker has such a cache. */
+bool warm_up_begin_chat(struct limit_worker *worker);
+void warm_up_end_chat(struct limit_worker *worker);
 
 /* Adds the runs so far to the verdict's outcomes, or subtracts them if `sign` is -1. */
 void count_route_outcomes(struct limit_worker *worker, int sign);

@@ -157,12 +157,10 @@ static bool draw_result_banner(const struct limit_view *view, struct rect area)
             text_add(&TEXT(text), describe_follow_up_briefly(view));
         shows_follow_up = ui_paragraph_rows(area.columns, text) < area.rows;
     }
-    const char *summary = growth_runs_out_soon(&result->forecast)
-                              ? tr(language, "This load does not last.", "오래 버티지 못합니다.")
-                              : UI_FIT(area.columns,
-                                       tr(language, "This is the highest load that meets the goal.",
-                                          "목표를 충족하는 최대 부하입니다."),
-                                       tr(language, "This is the limit.", "이 부하가 한계입니다."));
+    const char *summary = UI_FIT(area.columns,
+                                 tr(language, "This is the highest load that meets the goal.",
+                                    "목표를 충족하는 최대 부하입니다."),
+                                 tr(language, "This is the limit.", "이 부하가 한계입니다."));
     live_take_rows(&area, ui_paragraph_rows(area.columns, text) < 2);
     struct rect line = live_take_rows(&area, 1);
     int column = verdict.badge

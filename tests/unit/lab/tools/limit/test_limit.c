@@ -93,9 +93,11 @@ static void only_the_commands_that_build_the_world_are_used(void **state)
 static void an_overload_in_the_file_leaves_no_queue(void **state)
 {
     (void)state;
-    uint64_t baseline = found(WEB, (struct limit_options){0})->limit;
-    const struct limit_result *result =
-        found(WEB, (struct limit_options){.sets = LIST("users.rate=256/s")});
+    /* Constant arrivals leave no difference to chance. */
+    uint64_t baseline =
+        found(WEB, (struct limit_options){.sets = LIST("users.arrival=constant")})->limit;
+    const struct limit_result *result = found(
+        WEB, (struct limit_options){.sets = LIST("users.arrival=constant", "users.rate=256/s")});
     assert_false(result->trials[0].has_passed);
     assert_int_equal(result->limit, baseline);
 }

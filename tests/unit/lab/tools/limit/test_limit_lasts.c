@@ -1,6 +1,5 @@
 /*
- * Tests that a reported limit passes with every seed, and that it is sustainable or names the
- * resource that runs out.
+ * Tests that a reported limit passes with every seed, and that no resource runs out at that load.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -82,14 +81,41 @@ static void a_steady_system_gets_no_longer_run_and_no_warning(void **state)
     "machine a ip_local_port_range=\"30001 34000\" " settings                                      \
     "\nmachine b\nadd server api on b\n" STEADY_CLIENT "keepalive=no rate=50/s rate_limit=100/s\n"
 
-static void ports_run_out_unless_they_are_reused(void **state)
+static void the_load_generator_reuses_its_ports(void **state)
 {
     (void)state;
     const struct limit_result *result = find_limit(FEW_PORTS(""), 1);
-    assert_int_equal(result->forecast.resource, GROWTH_GENERATOR_PORTS);
-    /* The warm-up takes 1,000 of the 4,000 ports. */
-    assert_in_range(result->forecast.after_ns, 27 * SECOND_NS, 33 * SECOND_NS);
-    assert_int_equal(find_limit(FEW_PORTS("tcp_tw_reuse=1"), 1)->forecast.resource, GROWTH_NONE);
+    assert_in_range(result->limit, 96, 104);
+    assert_string_equal(result->generator_changes.list[0].key, "tcp_tw_reuse");
+    assert_int_equal(find_limit(FEW_PORTS("tcp_tw_reuse=1"), 1)->generator_changes.count, 0);
+}
+
+/* TIME_WAIT holds each of the 3,000 ports for 60 s. */
+static void a_balancers_ports_set_the_limit(void **state)
+{
+    (void)state;
+    const struct limit_result *result = find_limit(
+        "machine a\nmachine b\nmachine edge ip_local_port_range=\"30001 33000\"\n"
+        "add server web on b service=250us\n"
+        "add balancer api on edge to=web program=nginx keepalive=no close=balancer\n" STEADY_CLIENT
+        "rate=20/s\n",
+        1);
+    assert_in_range(result->limit, 47, 50);
+    assert_non_null(strstr(answer, "Bottleneck: ephemeral ports on edge"));
+    assert_non_null(strstr(answer, "This assumes 250 us of CPU time per request"));
+}
+
+/* Without the warm-up, the first message of each room would scan every subscription. */
+static void chat_users_are_measured_with_a_warm_broker_cache(void **state)
+{
+#define SCANNING_CHAT(cache)                                                                       \
+    "machine a\nmachine b\nadd server chat on b stack=stomp broker_scan_cost=1ms "                 \
+    "maxConnections=400 broker_cache_limit=" cache                                                 \
+    "\nadd client users on a to=chat op=ws connections=25 room=2 send=0.2/s\n"
+    (void)state;
+    assert_in_range(find_limit(SCANNING_CHAT("1000"), 1)->limit, 385, 400);
+    assert_non_null(strstr(answer, "of CPU time per message"));
+    assert_in_range(find_limit(SCANNING_CHAT("10"), 1)->limit, 25, 150);
 }
 
 #define WRITES(host, store, client)                                                                \
@@ -101,12 +127,25 @@ static void memory_runs_out_unless_keys_are_evicted(void **state)
 {
     (void)state;
     const struct limit_result *result = find_limit(WRITES("", "maxmemory=70mb", ""), 2);
-    assert_in_range(result->forecast.after_ns, 50 * SECOND_NS, 70 * SECOND_NS);
-    assert_non_null(strstr(answer, "only for a short burst"));
-    assert_non_null(strstr(answer, "All 2 runs of 20 to 40 s passed"));
-    assert_non_null(strstr(answer, "redis runs out of memory"));
+    /* Five minutes of these writes must fit, and a sixth is the margin. */
+    assert_in_range(result->limit, 17, 23);
+    assert_true(result->forecast.after_ns > LIMIT_SOAK_NS);
+    assert_non_null(strstr(answer, "Bottleneck: the memory limit of redis"));
     result = find_limit(WRITES("", "maxmemory=70mb maxmemory-policy=allkeys-lru", ""), 1);
     assert_int_equal(result->forecast.resource, GROWTH_NONE);
+}
+
+/* A run of 20 s ends before the first key expires, so its trend alone would exhaust the memory. */
+static void keys_that_expire_do_not_lower_the_limit(void **state)
+{
+    (void)state;
+    const struct limit_result *result =
+        find_limit("machine a\nmachine b\nadd store redis on b save=\"\" maxmemory=3mb\n"
+                   "route write \"set redis k:id = 1 ttl=50s\"\nadd server api on b "
+                   "route=write\n" STEADY_CLIENT "rate=50/s rate_limit=200/s\n",
+                   1);
+    assert_in_range(result->limit, 192, 208);
+    assert_non_null(strstr(answer, "Bottleneck: the rate limiter"));
 }
 
 static void unwritten_data_counts_only_if_the_disk_is_too_slow(void **state)
@@ -114,7 +153,8 @@ static void unwritten_data_counts_only_if_the_disk_is_too_slow(void **state)
     (void)state;
     const struct limit_result *result = find_limit(
         WRITES("disk-bandwidth=200KB ram=256MiB", "appendonly=yes appendfsync=no", "keys=10"), 1);
-    assert_int_equal(result->forecast.resource, GROWTH_DIRTY_PAGES);
+    assert_int_equal(result->at_failure.violations[0].reference, GROWTH_DIRTY_PAGES);
+    assert_in_range(result->limit, 15, 30);
     result = find_limit(WRITES("ram=256MiB", "appendonly=yes appendfsync=no", "keys=10"), 1);
     assert_int_equal(result->forecast.resource, GROWTH_NONE);
 }
@@ -187,10 +227,15 @@ static void compression_exhausts_memory_only_if_a_long_run_does(void **state)
     assert_int_equal(run_until_oom_kill(COMPRESSED_CHAT("204MiB")), TIME_NEVER);
     assert_int_equal(find_limit(COMPRESSED_CHAT("204MiB"), 1)->forecast.resource, GROWTH_NONE);
 
-    const uint64_t kill_ns = run_until_oom_kill(COMPRESSED_CHAT("190MiB"));
+    assert_true(run_until_oom_kill(COMPRESSED_CHAT("190MiB")) < LIMIT_SOAK_NS);
     const struct limit_result *result = find_limit(COMPRESSED_CHAT("190MiB"), 1);
+    assert_in_range(result->limit, 150, 199);
     assert_int_equal(result->forecast.resource, GROWTH_MEMORY);
-    assert_in_range(result->forecast.after_ns, kill_ns * 2 / 3, kill_ns * 4 / 3);
+
+    char script[512];
+    text_printf(&TEXT(script), COMPRESSED_CHAT("190MiB") "set users connections=%u\n",
+                (unsigned)result->limit);
+    assert_true(run_until_oom_kill(script) > LIMIT_SOAK_NS);
 }
 
 static void a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit(void **state)
@@ -238,7 +283,10 @@ int main(void)
         cmocka_unit_test(a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit),
         cmocka_unit_test(the_limit_counts_only_users_who_can_connect),
         cmocka_unit_test(an_aof_fills_the_disk_only_without_rewrites),
-        cmocka_unit_test(ports_run_out_unless_they_are_reused),
+        cmocka_unit_test(the_load_generator_reuses_its_ports),
+        cmocka_unit_test(a_balancers_ports_set_the_limit),
+        cmocka_unit_test(chat_users_are_measured_with_a_warm_broker_cache),
+        cmocka_unit_test(keys_that_expire_do_not_lower_the_limit),
         cmocka_unit_test(memory_runs_out_unless_keys_are_evicted),
         cmocka_unit_test(unwritten_data_counts_only_if_the_disk_is_too_slow)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -107,7 +107,8 @@ static void a_late_failure_is_not_missed(void **state)
                                  "add client shop on b to=cache op=set keys=unique rate=5000/s\n";
     (void)state;
     uint64_t limit = find_limit(script, (struct limit_options){.skip_recovery = true}, 1)->limit;
-    assert_true(limit >= 5000);
+    /* Five minutes of these keys must fit. */
+    assert_in_range(limit, 200, 800);
     /* A custom goal rules out short runs. */
     const struct limit_options full_run_options = {
         .skip_recovery = true, .untils = (const char *const[]){"shop.availability <= 99.9%", NULL}};
