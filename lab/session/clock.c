@@ -190,6 +190,10 @@ static bool held_carry(struct session *session)
         if (other->action)
             session->actions[other->action - 1].done = true;
     }
+    const struct session_options *options = &session->options;
+    if (held.action && options->leaves_out &&
+        options->leaves_out(options->leaves_out_user, &held.command))
+        return true;
     session->repeats = held.action != 0;
     bool done = session_execute(session, &held.command, mask, held.source, &error);
     session->repeats = false;

@@ -5,23 +5,20 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/output/report/spof_run.h"
+#include "lab/session/language/script.h"
 #include "lab/session/runner/runner.h"
 #include "sim/balancer/balancer.h"
 #include "sim/route/mix.h"
 #include "sim/server/server.h"
 
-#define LOG_MOST (256u << 20) /* bytes */
-
 /* One fault of one component. */
 struct attempt {
     struct spof_part part;
     uint32_t row; /* Of the component in spof->parts. */
-    uint32_t island, run;
 };
 
 struct client {
     char name[NAME_BYTES];
-    uint32_t island;
     uint64_t answered; /* This and `connected` are from the run without a fault. */
     int64_t connected;
     bool is_route, is_requested; /* Routes are judged like clients, and follow them in the list. */
@@ -31,14 +28,11 @@ struct client {
 struct spof_search {
     struct spof *spof;
     struct spof_try try;
-    struct islands islands;
     struct attempt *attempts;
     struct client *clients; /* All of them, although only the first few get a column. */
     uint32_t attempt_count, client_count;
-    uint32_t runs; /* the first is the one that nobody touches */
-    uint32_t looks;
-    struct client_counts *log; /* of that one */
-    struct runner *runner;     /* NULL until the runs are planned */
+    uint32_t runs;         /* the first is the one that nobody touches */
+    struct runner *runner; /* NULL until the runs are planned */
     uint32_t done;
     bool failed, delivers;   /* Kafka stores what servers produce in the run without a fault. */
     struct spof_part nobody; /* what is taken away in that one */
@@ -81,20 +75,17 @@ static bool judge_route(struct spof_part *part, const struct client *route, uint
 }
 
 /* A client that loses most of its service makes a SPOF, however little traffic it sends. */
-static void judge_clients(struct spof_search *search, const struct spof_run *run,
-                          const struct spof_watch *watch)
+static void judge_clients(struct spof_search *search, const struct spof_run *run)
 {
-    struct spof_part *part = watch->part;
+    struct spof_part *part = run->part;
     bool loses_route = false;
     for (uint32_t i = 0; i < search->client_count; i++) {
         struct client *client = &search->clients[i];
         if (run->untouched) {
-            client->connected = run->end[i].connected;
-            client->answered = service_of(client, &run->settled[i], &run->end[i]);
+            client->connected = run->end_clients[i].connected;
+            client->answered = service_of(client, &run->settled_clients[i], &run->end_clients[i]);
         }
-        bool is_elsewhere = search->log && client->island != watch->island;
-        uint64_t share =
-            is_elsewhere ? client->answered : service_of(client, &run->settled[i], &run->end[i]);
+        uint64_t share = service_of(client, &run->settled_clients[i], &run->end_clients[i]);
         if (client->is_route) {
             loses_route |= judge_route(part, client, share);
             continue;
@@ -106,8 +97,8 @@ static void judge_clients(struct spof_search *search, const struct spof_run *run
             part->cut_off |= (uint32_t)cut_off << i;
         }
         /* Users who await an acknowledgment stop sending, so the share understates their loss. */
-        bool is_stranded = !is_elsewhere && run->end[i].connected < client->connected &&
-                           run->end[i].stranded >= run->end[i].connected;
+        bool is_stranded = run->end_clients[i].connected < client->connected &&
+                           run->end_clients[i].stranded >= run->end_clients[i].connected;
         if (!part->victim[0] &&
             (cut_off || is_stranded ||
              (was_served && share < SPOF_AVAILABILITY && client->answered >= SPOF_AVAILABILITY)))
@@ -115,15 +106,15 @@ static void judge_clients(struct spof_search *search, const struct spof_run *run
     }
     /* If no request ended at all, the clients' own results decide. */
     part->spof = part->victim[0] || loses_route || (part->spof && search->nobody.availability > 0);
-    search->delivers |= run->untouched && !watch->undelivered;
-    part->spof |= search->delivers && watch->undelivered; /* A producer's buffer hides this. */
+    search->delivers |= run->untouched && !run->undelivered;
+    part->spof |= search->delivers && run->undelivered; /* A producer's buffer hides this. */
     if (part->spof)
         part->recovered_after_ns = TIME_NEVER;
 }
 
 struct spof_worker {
     struct spof_try try;
-    struct spof_run run; /* `watches` is NULL until the first step. */
+    struct spof_run run; /* `part` is NULL until the first step. */
     uint32_t index;
     enum spof_step step;
     struct error error;
@@ -144,26 +135,14 @@ static bool run_open(struct spof_search *search, struct spof_worker *worker)
     struct session *spare = worker->try.session;
     worker->try = search->try;
     worker->try.session = spare;
-    *run = (struct spof_run){.islands = &search->islands,
-                             .here = xcalloc(1 + search->islands.count, sizeof *run->here),
-                             .log = search->log,
+    *run = (struct spof_run){.part = &search->nobody,
                              .untouched = worker->index == 0,
-                             .looks = search->looks,
-                             .settled = xcalloc(search->client_count, sizeof *run->settled),
-                             .end = xcalloc(search->client_count, sizeof *run->end),
-                             .client_count = search->client_count,
-                             .watches = xcalloc(search->islands.count, sizeof *run->watches)};
-    if (run->untouched)
-        run->watches[run->watch_count++] = (struct spof_watch){.part = &search->nobody};
-    for (uint32_t i = 0; i < search->attempt_count; i++) {
-        struct attempt *attempt = &search->attempts[i];
-        if (attempt->run == worker->index)
-            run->watches[run->watch_count++] =
-                (struct spof_watch){.part = &attempt->part, .island = attempt->island};
-    }
-    /* Where several go, nothing is due. */
-    worker->try.part = run->untouched ? NULL : run->watches[0].part;
-    worker->try.notes = run->untouched ? search->spof : NULL;
+                             .settled_clients =
+                                 xcalloc(search->client_count, sizeof *run->settled_clients),
+                             .end_clients = xcalloc(search->client_count, sizeof *run->end_clients),
+                             .client_count = search->client_count};
+    if (!run->untouched)
+        run->part = &search->attempts[worker->index - 1].part;
     return spof_open(&worker->try, &worker->error) != NULL;
 }
 
@@ -171,7 +150,7 @@ static bool run_step(void *user, void *state, uint64_t max_events)
 {
     struct spof_search *search = user;
     struct spof_worker *worker = state;
-    if (worker->run.watches)
+    if (worker->run.part)
         worker->step =
             spof_run_step(search->spof, &worker->try, &worker->run, max_events, &worker->error);
     else
@@ -185,10 +164,8 @@ static bool run_step(void *user, void *state, uint64_t max_events)
 
 static void run_free(struct spof_run *run)
 {
-    free(run->watches);
-    free(run->here);
-    free(run->settled);
-    free(run->end);
+    free(run->settled_clients);
+    free(run->end_clients);
     *run = (struct spof_run){0};
 }
 
@@ -202,8 +179,7 @@ static bool run_finish(void *user, void *state)
         search->error = worker->error;
         return false;
     }
-    for (uint32_t i = 0; i < worker->run.watch_count; i++)
-        judge_clients(search, &worker->run, &worker->run.watches[i]);
+    judge_clients(search, &worker->run);
     run_free(&worker->run);
     return true;
 }
@@ -245,8 +221,7 @@ static void list_attempts(struct spof_search *search)
     for (uint32_t row = 0; row < search->spof->count; row++)
         for (enum spof_fault fault = 0; fault < SPOF_FAULTS; fault++) {
             struct attempt *attempt = &search->attempts[search->attempt_count];
-            *attempt =
-                (struct attempt){search->spof->parts[row], row, 0, search->attempt_count + 1};
+            *attempt = (struct attempt){search->spof->parts[row], row};
             search->attempt_count += spof_choose_fault(&attempt->part, fault);
         }
     search->clients = xcalloc(world->region.slabs[SLAB_COMPONENT].used, sizeof *search->clients);
@@ -262,59 +237,19 @@ static void list_attempts(struct spof_search *search)
     }
 }
 
-/* The nth attempt on each island goes in the nth run. */
-static void runs_share(struct spof_search *search)
-{
-    const struct world *world = world_then(&search->try);
-    uint32_t *counts = xcalloc(search->islands.count, sizeof *counts);
-    search->runs = 1;
-    for (uint32_t i = 0; i < search->attempt_count; i++) {
-        struct attempt *attempt = &search->attempts[i];
-        attempt->island = search->islands.of[component_find(world, attempt->part.name)];
-        attempt->run = ++counts[attempt->island];
-        if (attempt->run >= search->runs)
-            search->runs = attempt->run + 1;
-    }
-    for (uint32_t i = 0; i < search->client_count; i++)
-        search->clients[i].island =
-            search->islands.of[component_find(world, search->clients[i].name)];
-    search->log = xcalloc(search->looks * (1 + (size_t)search->islands.count), sizeof *search->log);
-    free(counts);
-}
-
-/* Each part has a run of its own, or shares it with parts of other islands.  Those are looked for
- * only where nothing is scheduled that could act on several. */
-static void runs_plan(struct spof_search *search)
-{
-    const struct spof *spof = search->spof;
-    uint64_t looks = (spof->settle_ns + SPOF_SAMPLE_INTERVAL_NS - 1) / SPOF_SAMPLE_INTERVAL_NS +
-                     SPOF_GOES_ON_NS / SPOF_SAMPLE_INTERVAL_NS + 1;
-    const struct spof_try *try = &search->try;
-    search->looks = (uint32_t)looks;
-    search->islands.count = 1;
-    if (try->from && !session_has_plans(try->session))
-        islands_find(world_then(try), &search->islands);
-    if (looks * (1 + search->islands.count) * sizeof *search->log > LOG_MOST)
-        islands_free(&search->islands);
-    search->runs = 1 + search->attempt_count;
-    if (search->islands.count > 1)
-        runs_share(search);
-}
-
 /* --- the whole -------------------------------------------------------------------------------- */
 
-/* Differences of a few requests are chance, so the milder fault is kept unless they are larger. */
-static bool is_worse_fault(const struct spof_part *next, const struct spof_part *worst)
+/* Returns a negative number if users suffer more from the first fault. */
+static int compare_harm(const struct spof_part *first, const struct spof_part *second)
 {
-    uint64_t failed = next->refused + next->timed_out, most = worst->refused + worst->timed_out;
-    if (next->spof != worst->spof)
-        return next->spof;
-    if (next->availability + PERCENT_ONE <= worst->availability ||
-        worst->availability + PERCENT_ONE <= next->availability)
-        return next->availability < worst->availability;
-    if (next->acked_lost != worst->acked_lost)
-        return next->acked_lost > worst->acked_lost;
-    return !next->spof && failed > most + most / 10;
+    const double first_harm = impact_harm(&first->impact),
+                 second_harm = impact_harm(&second->impact);
+    if (first->spof != second->spof)
+        return second->spof - first->spof;
+    if (first_harm != second_harm)
+        return (first_harm < second_harm) - (first_harm > second_harm);
+    return (first->impact.downtime_ns < second->impact.downtime_ns) -
+           (first->impact.downtime_ns > second->impact.downtime_ns);
 }
 
 static void choose_worst_faults(struct spof_search *search)
@@ -322,36 +257,23 @@ static void choose_worst_faults(struct spof_search *search)
     for (uint32_t i = 0; i < search->attempt_count; i++) {
         struct spof_part *tried = &search->attempts[i].part;
         struct spof_part *worst = &search->spof->parts[search->attempts[i].row];
-        worst->outcomes[tried->fault] =
-            (struct spof_outcome){.tried = true,
-                                  .spof = tried->spof,
-                                  .availability = tried->availability,
-                                  .failed = tried->refused + tried->timed_out,
-                                  .acked_lost = tried->acked_lost};
+        struct spof_outcome *outcome = &worst->outcomes[tried->fault];
+        outcome->tried = true;
+        outcome->spof = tried->spof;
+        outcome->availability = tried->availability;
+        memcpy(&outcome->impact, &tried->impact, sizeof outcome->impact);
         memcpy(tried->outcomes, worst->outcomes, sizeof worst->outcomes);
         if (i == 0 || search->attempts[i - 1].row != search->attempts[i].row ||
-            is_worse_fault(tried, worst))
+            compare_harm(tried, worst) < 0)
             *worst = *tried;
     }
 }
 
-/* The worst first: SPOFs, then availability, then who is cut off, then what is lost or out of
- * reach, then how long it took, then the name. */
 static int worse(const void *a, const void *b)
 {
     const struct spof_part *x = a, *y = b;
-    if (x->spof != y->spof)
-        return x->spof ? -1 : 1;
-    if (x->availability != y->availability)
-        return x->availability < y->availability ? -1 : 1;
-    if (!x->cut_off != !y->cut_off)
-        return x->cut_off ? -1 : 1;
-    int64_t of_x = x->acked_lost + x->unreachable, of_y = y->acked_lost + y->unreachable;
-    if (of_x != of_y)
-        return of_x > of_y ? -1 : 1;
-    if (x->recovered_after_ns != y->recovered_after_ns)
-        return x->recovered_after_ns > y->recovered_after_ns ? -1 : 1;
-    return strcmp(x->name, y->name);
+    const int order = compare_harm(x, y);
+    return order ? order : strcmp(x->name, y->name);
 }
 
 static void sum_up(struct spof_search *search)
@@ -420,9 +342,25 @@ static bool look_at_it(struct spof *spof, struct spof_try *try, struct error *er
         *error = *session_error(try->session);
     }
     spof->taken_ns = taken_ns;
-    if (there && !try->acts_then && session_is_told(try->session))
+    if (there && session_is_told(try->session))
         try->from = try->session;
     return there;
+}
+
+static uint32_t count_left_out_lines(const char *script, size_t bytes)
+{
+    char *copy = or_abort(strndup(script, bytes));
+    struct script_cursor cursor = {.rest = copy};
+    struct script_line line;
+    uint32_t count = 0;
+    struct command command;
+    while (script_next(&cursor, &line)) {
+        /* A shared run has its typed commands as `act TIME EVENTS COMMAND`. */
+        command_tail(&command, &line.whole, script_line_is_plain(&line, "act") ? 3 : 0);
+        count += spof_leaves_out(NULL, &command);
+    }
+    free(copy);
+    return count;
 }
 
 struct spof_search *spof_search_open(struct spof *spof, const char *script, size_t bytes,
@@ -431,6 +369,7 @@ struct spof_search *spof_search_open(struct spof *spof, const char *script, size
     struct spof_search *search = xcalloc(1, sizeof *search);
     memset(spof, 0, sizeof *spof);
     spof->settle_ns = options->settle_ns;
+    spof->left_out = count_left_out_lines(script, bytes);
     search->spof = spof;
     search->try = (struct spof_try){
         .options = options, .script = script, .bytes = bytes, .taken_ns = TIME_NEVER};
@@ -450,7 +389,7 @@ static bool prepare_runs(struct spof_search *search, unsigned jobs, struct error
         session_close(search->try.session);
         search->try.session = NULL;
     }
-    runs_plan(search);
+    search->runs = 1 + search->attempt_count;
     search->runner = runner_open(&spof_ops, search, jobs);
     return true;
 }
@@ -481,8 +420,6 @@ uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done)
 void spof_search_close(struct spof_search *search)
 {
     runner_close(search->runner);
-    islands_free(&search->islands);
-    free(search->log);
     free(search->attempts);
     free(search->clients);
     session_close(search->try.session);

@@ -1,6 +1,6 @@
 /*
  * Single points of failure, found by trying: each component is killed, frozen and powered off in
- * separate runs, and its worst result is reported.  Independent components may share a run.
+ * separate runs, and its worst result is reported.
  *
  * Each try is the same run in a session and a thread of its own, so that nothing but the part
  * differs.  It goes on from a copy of the world as it stands when parts are taken away; where lines
@@ -10,6 +10,7 @@
 #define LAB_OUTPUT_REPORT_SPOF_H
 
 #include "lab/session/session.h"
+#include "lab/session/snapshot/impact.h"
 
 #define SPOF_PARTS_MAX    2048
 #define SPOF_CLIENTS_MAX  8                /* that are counted one by one, too */
@@ -56,8 +57,8 @@ enum spof_fault { SPOF_KILL, SPOF_HANG, SPOF_POWER_CUT, SPOF_PARTITION, SPOF_FAU
 struct spof_outcome {
     bool tried, spof;
     uint8_t unused[6]; /* Results are compared as bytes, so no padding may stay undefined. */
-    uint64_t availability, failed;
-    int64_t acked_lost;
+    uint64_t availability;
+    struct impact impact;
 };
 
 /* A component, and the results of the fault in `command`. */
@@ -82,7 +83,7 @@ struct spof_part {
     uint64_t availability;   /* of requests that finished after the settling; PERCENT_ONE is 1 % */
     uint64_t answered[SPOF_CLIENTS_MAX]; /* the same of each client, or SPOF_UNKNOWN */
     uint32_t cut_off;      /* a bit for each client that got answers, and gets none without it */
-    int64_t acked_lost;    /* Acknowledged writes that are missing after the repair. */
+    struct impact impact;  /* What users suffered from the fault to the end of the test. */
     int64_t unreachable;   /* acked writes whose store does not answer: they may still exist */
     uint64_t calls_failed; /* failed calls made by servers, after the settling time */
     uint64_t refused, timed_out; /* since it was taken away */
@@ -99,10 +100,7 @@ struct spof {
     uint32_t count, spofs;
     char clients[SPOF_CLIENTS_MAX][NAME_BYTES];
     uint32_t client_count;
-    /* Faults of the run itself while it is counted: they are in each of the tries. */
-    uint32_t faults;
-    uint64_t first_fault_ns;
-    char first_fault[80];
+    uint32_t left_out; /* The number of the file's lines that spof_leaves_out() selected. */
     uint64_t taken_ns; /* when each part was taken away */
     uint64_t settle_ns;
     uint64_t untouched; /* availability of the run that nobody touched, from the same time on */
@@ -156,15 +154,13 @@ bool spof_parts_full(struct error *error); /* says that a world has too many; fa
 /* Sets `fault`, `command` and `for_good`.  Returns false if the fault does not apply to the part.
  */
 bool spof_choose_fault(struct spof_part *part, enum spof_fault fault);
-/* Undoes the part's fault in a session. */
-void spof_repair(struct session *session, const struct world *world, const struct spof_part *part);
 /* Returns "kill", "hang", "power-cut" or "partition". */
 const char *spof_fault_name(enum spof_fault fault);
 const char *spof_fault_label(enum spof_fault fault, enum language language);
 
-/* Would this command bring the part back? */
-bool spof_revives(const struct world *world, const struct spof_part *part,
-                  const struct command *command);
+/* Selects the file's own faults, recoveries and scheduled commands, which would be mistaken for the
+ * effect of the tested fault. It is a `leaves_out` callback of a session, and ignores `user`. */
+bool spof_leaves_out(void *user, const struct command *command);
 
 /* Of a session as it is now; NULL when its run cannot be told.  Kept by it until the world
  * moves. */
@@ -186,8 +182,6 @@ void spof_why(struct text *text, const struct spof *spof, const struct spof_part
               enum language language);
 /* Names the single points of failure. */
 void spof_sum(struct text *text, const struct spof *spof, enum language language);
-/* That the run has faults of its own; nothing when it has none. */
-void spof_warning(struct text *text, const struct spof *spof, enum language language);
 
 /* The progress of a search, as `goes_on` reports it. */
 void spof_progress(struct text *text, uint32_t done, uint32_t runs, enum language language);

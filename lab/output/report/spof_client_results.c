@@ -1,14 +1,10 @@
 /*
- * Collects the request outcomes that a world's clients have seen, in total and for each independent
- * subsystem (island).
+ * Collects the request outcomes that a world's clients have seen, which give the availability.
  */
 #include "lab/output/report/spof_run.h"
 
-#include <string.h>
-
 #include "sim/client/client.h"
 #include "sim/client/deadlines.h"
-#include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/route/route.h"
 #include "sim/server/chat/bus.h"
@@ -51,34 +47,18 @@ static int64_t number_of(struct world *world, uint32_t id, enum counted_metric c
     return index >= 0 && metric_read(world, id, (unsigned)index, &value) ? value.number : 0;
 }
 
-static void accumulate_client_counts(struct client_counts *sum, const struct client_counts *counts,
-                                     int64_t factor)
+static void accumulate_client_counts(struct client_counts *sum, const struct client_counts *counts)
 {
-    sum->acked += factor * counts->acked;
-    sum->refused += factor * counts->refused;
-    sum->timed_out += factor * counts->timed_out;
-    sum->in_flight += factor * counts->in_flight;
-    sum->expected += factor * counts->expected;
-    sum->delivered += factor * counts->delivered;
-    sum->missed += factor * counts->missed;
-    sum->recovered += factor * counts->recovered;
-    sum->offline += factor * counts->offline;
-    sum->stranded += factor * counts->stranded;
-    sum->calls_failed += factor * counts->calls_failed;
-    sum->produced += factor * counts->produced;
-    sum->appended += factor * counts->appended;
-    sum->lost += factor * counts->lost;
-    sum->unreachable += factor * counts->unreachable;
-}
-
-struct client_counts spof_replace_counts(const struct client_counts *total,
-                                         const struct client_counts *removed,
-                                         const struct client_counts *added)
-{
-    struct client_counts sum = *total;
-    accumulate_client_counts(&sum, removed, -1);
-    accumulate_client_counts(&sum, added, 1);
-    return sum;
+    sum->acked += counts->acked;
+    sum->refused += counts->refused;
+    sum->timed_out += counts->timed_out;
+    sum->in_flight += counts->in_flight;
+    sum->expected += counts->expected;
+    sum->delivered += counts->delivered;
+    sum->missed += counts->missed;
+    sum->recovered += counts->recovered;
+    sum->offline += counts->offline;
+    sum->stranded += counts->stranded;
 }
 
 static struct client_counts read_counts_of_client(struct world *world, uint32_t id)
@@ -103,52 +83,26 @@ static struct client_counts read_counts_of_client(struct world *world, uint32_t 
     return counts;
 }
 
-static void add_to_island(const struct islands *islands, uint32_t id,
-                          const struct client_counts *counts, struct client_counts *rows)
-{
-    accumulate_client_counts(&rows[0], counts, 1);
-    if (islands->of)
-        accumulate_client_counts(&rows[1 + islands->of[id]], counts, 1);
-}
-
-/* Reads the lost and unreachable writes. The total counts each write once. An island's row has
- * only its clients' writes, which is complete as long as no server writes. */
-static void read_write_losses(struct world *world, const struct islands *islands,
-                              struct client_counts *rows)
-{
-    const struct ledger_losses total = ledger_of_all(world);
-    for (uint32_t id = 0; islands->of && (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        struct client_counts *row = &rows[1 + islands->of[id]];
-        row->lost += (int64_t)ledger_acked_lost(world, id);
-        row->unreachable += (int64_t)ledger_unreachable(world, id);
-    }
-    rows[0].lost = (int64_t)total.lost;
-    rows[0].unreachable = (int64_t)total.unreachable;
-}
-
 static bool is_producer(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->kind == KIND_SERVER &&
            bus_is_topic(world, parameter_text(world, id, SERVER_PUBLISH));
 }
 
-void spof_read_counts(struct world *world, const struct islands *islands, bool include_losses,
-                      struct client_counts *rows)
+struct client_counts spof_read_counts(struct world *world)
 {
-    memset(rows, 0, (1 + islands->count) * sizeof *rows);
+    struct client_counts sum = {0};
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
         const struct client_counts counts = read_counts_of_client(world, id);
-        add_to_island(islands, id, &counts, rows);
+        accumulate_client_counts(&sum, &counts);
     }
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
-        const struct client_counts one = {
-            .calls_failed = number_of(world, id, CALLS_FAILED),
-            .produced = is_producer(world, id) ? number_of(world, id, BUS_SENT) : 0,
-            .appended = number_of(world, id, APPENDED)};
-        add_to_island(islands, id, &one, rows);
+        sum.calls_failed += number_of(world, id, CALLS_FAILED);
+        sum.appended += number_of(world, id, APPENDED);
+        if (is_producer(world, id))
+            sum.produced += number_of(world, id, BUS_SENT);
     }
-    if (include_losses)
-        read_write_losses(world, islands, rows);
+    return sum;
 }
 
 static bool is_websocket(const struct world *world, uint32_t id)

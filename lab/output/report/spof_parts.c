@@ -226,28 +226,6 @@ bool spof_choose_fault(struct spof_part *part, enum spof_fault fault)
 }
 
 /* The repair is refused if something else has done it already, which is harmless. */
-static void try_line(struct session *session, const char *verb, const char *name)
-{
-    char line[2 * NAME_BYTES] = "";
-    text_printf(&TEXT(line), "%s %s", verb, name);
-    session_line(session, line, &(struct error){0});
-}
-
-void spof_repair(struct session *session, const struct world *world, const struct spof_part *part)
-{
-    struct script_line line;
-    script_parse_line(&line, part->command);
-    const struct verb *fault = verb_find(command_word(&line.command, 0));
-    const char *target = strchr(part->command, ' ') + 1;
-    uint32_t host = part->fault == SPOF_POWER_CUT ? component_find(world, target) : 0;
-    if (fault && fault->undone_by)
-        try_line(session, fault->undone_by, target);
-    /* A container without a restart policy does not start with its host. */
-    for (uint32_t id = 0; host && (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
-        if (component_at(world, id)->machine == host && !component_at(world, id)->up)
-            try_line(session, "start", component_at(world, id)->name);
-}
-
 uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t room)
 {
     uint32_t count = 0;
@@ -277,24 +255,4 @@ uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t
     }
     free(uses);
     return count;
-}
-
-static bool names_it(const struct world *world, const struct spof_part *part, const char *word)
-{
-    uint32_t id = component_find(world, part->name);
-    uint32_t machine = id ? component_at(world, id)->machine : 0;
-    if (strcmp(word, part->name) == 0 || strcmp(word, "all") == 0 || strncmp(word, "zone=", 5) == 0)
-        return true;
-    return machine && strcmp(word, component_at(world, machine)->name) == 0;
-}
-
-bool spof_revives(const struct world *world, const struct spof_part *part,
-                  const struct command *command)
-{
-    const struct verb *verb = verb_find(command_word(command, 0));
-    bool heals = verb && verb->effect == EFFECT_RECOVERY && verb->target == ACTS_ON_LINK;
-    if (strcmp(part->kind, "link") == 0)
-        return heals;
-    return (heals || (verb && (verb->flags & VERB_STARTS))) &&
-           names_it(world, part, command_word(command, 1));
 }

@@ -56,7 +56,6 @@ static bool spof_has_recovered_late(const struct spof *spof, const struct spof_p
 static void survived_add(struct text *text, const struct spof *spof, const struct spof_part *part,
                          enum language language)
 {
-    uint64_t failed = part->refused + part->timed_out;
     if (part->availability + 5 * PERCENT_ONE < spof->untouched &&
         !spof_has_recovered_late(spof, part)) {
         text_add(text, tr(language, "", "요청의 "));
@@ -78,17 +77,13 @@ static void survived_add(struct text *text, const struct spof *spof, const struc
     } else if (part->recovered_after_ns == 0 && part->out_after_ns != TIME_NEVER) {
         text_add(text, tr(language, "out of rotation after ", ""));
         seconds_add(text, part->out_after_ns, language);
-        text_printf(text, tr(language, ", %s failed", " 뒤 분배에서 제외, %s건 실패"),
-                    GROUPED(failed));
-    } else if (part->recovered_after_ns == 0 && failed == 0) {
+        text_add(text, tr(language, "", " 뒤 분배에서 제외됩니다"));
+    } else if (part->recovered_after_ns == 0 && part->impact.failed == 0) {
         text_add(text, part->use != SPOF_CALLED
                            ? uncalled_words(part->use, language)
                            : tr(language, "no request failed", "실패한 요청이 없습니다"));
     } else if (part->recovered_after_ns == 0) {
-        text_printf(
-            text,
-            tr(language, "service continues, %s failed", "%s건이 실패하지만 서비스는 계속됩니다"),
-            GROUPED(failed));
+        text_add(text, tr(language, "service continues", "서비스는 계속됩니다"));
     } else if (part->recovered_after_ns == TIME_NEVER) {
         text_add(text,
                  tr(language, "service never fully recovers", "서비스가 완전히 복구되지 않습니다"));
@@ -198,15 +193,14 @@ void spof_why(struct text *text, const struct spof *spof, const struct spof_part
         text_add_template(text, reason_of(part, language), arguments);
     else
         survived_add(text, spof, part, language);
-    /* The fault that costs the most availability need not be the one that loses the most data. */
+    /* The most harmful fault need not be the one that loses the most data. */
     enum spof_fault lossy = part->fault;
     for (enum spof_fault fault = 0; fault < SPOF_FAULTS; fault++)
-        if (part->outcomes[fault].acked_lost > part->outcomes[lossy].acked_lost)
+        if (part->outcomes[fault].impact.lost > part->outcomes[lossy].impact.lost)
             lossy = fault;
     if (lossy != part->fault)
-        text_printf(text, tr(language, "; a %s loses %s writes", ". %s 시에는 %s건이 유실됩니다"),
-                    spof_fault_label(lossy, language),
-                    GROUPED((uint64_t)part->outcomes[lossy].acked_lost));
+        text_printf(text, tr(language, "; after a %s, %s lost", ". %s 시에는 %s건이 유실됩니다"),
+                    spof_fault_label(lossy, language), GROUPED(part->outcomes[lossy].impact.lost));
 }
 
 void spof_sum(struct text *text, const struct spof *spof, enum language language)
@@ -241,20 +235,6 @@ void spof_sum(struct text *text, const struct spof *spof, enum language language
     }
 }
 
-void spof_warning(struct text *text, const struct spof *spof, enum language language)
-{
-    if (!spof->faults)
-        return;
-    text_add(text,
-             tr(language, "Warning: the file schedules its own faults during the measurement (",
-                "주의: 파일에 예약된 장애가 측정 중에 함께 발생합니다 ("));
-    clock_add(text, spof->first_fault_ns, 1);
-    text_printf(text, " %s", spof->first_fault);
-    if (spof->faults > 1)
-        text_printf(text, tr(language, ", +%u", " 외 %u개"), spof->faults - 1);
-    text_add(text, ")");
-}
-
 void spof_progress(struct text *text, uint32_t done, uint32_t runs, enum language language)
 {
     if (runs == 0)
@@ -283,17 +263,28 @@ static uint32_t client_columns(const struct spof *spof)
     return spof->client_count > 1 ? spof->client_count : 0;
 }
 
+static bool spof_shows_figure(const struct spof *spof, enum impact_figure figure)
+{
+    for (const struct spof_part *part = spof->parts; part < spof->parts + spof->count; part++)
+        if (impact_get(&part->impact, figure) != 0)
+            return true;
+    return false;
+}
+
 static void append_rows(struct text_table *table, const void *user)
 {
     const struct spof *spof = user;
     enum language language = table->language;
-    text_add(text_table_cell(table), tr(language, "component", "구성 요소"));
+    text_add(text_table_cell(table), tr(language, "Component", "구성 요소"));
     text_add(text_table_cell(table), "SPOF");
-    text_add(text_table_cell(table), tr(language, "worst fault", "최악의 장애"));
-    text_add(text_table_cell(table), tr(language, "available", "가용성"));
+    text_add(text_table_cell(table), tr(language, "Worst fault", "최악의 장애"));
+    text_add(text_table_cell(table), tr(language, "Available", "가용성"));
     for (uint32_t i = 0; i < client_columns(spof); i++)
         text_add(text_table_cell(table), spof->clients[i]);
-    text_table_heading(table, tr(language, "lost\tunreachable\tresult", "유실\t접근 불가\t결과"));
+    for (enum impact_figure figure = 0; figure < IMPACT_FIGURES; figure++)
+        if (spof_shows_figure(spof, figure))
+            text_add(text_table_cell(table), impact_labels[figure].title.in[language]);
+    text_table_heading(table, tr(language, "Result", "결과"));
     for (const struct spof_part *part = spof->parts; part < spof->parts + spof->count; part++) {
         text_add(text_table_cell(table), part->name);
         text_add(text_table_cell(table), part->spof ? "SPOF" : "-");
@@ -301,8 +292,9 @@ static void append_rows(struct text_table *table, const void *user)
         append_share(table, spof_shown_availability(spof, part));
         for (uint32_t i = 0; i < client_columns(spof); i++)
             append_share(table, part->answered[i]);
-        text_add_grouped(text_table_cell(table), (uint64_t)part->acked_lost);
-        text_add_grouped(text_table_cell(table), (uint64_t)part->unreachable);
+        for (enum impact_figure figure = 0; figure < IMPACT_FIGURES; figure++)
+            if (spof_shows_figure(spof, figure))
+                impact_append_value(text_table_cell(table), &part->impact, figure, language);
         spof_why(text_table_cell(table), spof, part, language);
         text_table_end_row(table);
     }
@@ -313,7 +305,6 @@ void spof_report(const struct spof *spof, struct text *text, enum language langu
     struct text_table table = text_table_begin(text, language);
     TEXT_TABLE_COLUMNS(&table, {.width = 15, .fit = true}, {.width = 5}, {.width = 8, .fit = true},
                        {.width = 8, .fit = true});
-    table.columns[5 + client_columns(spof)].width = 11; /* The title is "unreachable". */
     text_table_fit(&table, append_rows, spof);
     append_rows(&table, spof);
     spof_sum(text, spof, language);
@@ -323,13 +314,15 @@ void spof_report(const struct spof *spof, struct text *text, enum language langu
     text_add(text, tr(language, ".\nAvailability was measured for 30 s, starting ",
                       "에 각각 강제 종료, 프리즈, 전원 차단했습니다.\n가용성은 그로부터 "));
     seconds_add(text, spof->settle_ns, language);
-    text_add(text, tr(language,
-                      " later.\nData loss was counted after recovery. Baseline availability is ",
-                      " 뒤부터 30초 동안 측정했습니다.\n유실은 복구한 뒤에 집계했습니다. 장애가 "
-                      "없을 때의 가용성은 "));
+    text_add(text,
+             tr(language,
+                " later.\nThe other figures count from the fault. Baseline availability is ",
+                " 뒤부터 30초 동안 측정했습니다.\n나머지 수치는 장애 시점부터 집계했습니다. 장애가 "
+                "없을 때의 가용성은 "));
     percent_add(text, spof->untouched);
     text_add(text, tr(language, ".\n", "입니다.\n"));
-    spof_warning(text, spof, language);
-    text_add(text, spof->faults ? "\n" : "");
+    if (spof->left_out)
+        text_add(text, tr(language, "The run's own faults and scheduled commands were left out.\n",
+                          "원래 실행에 있던 장애와 예약된 명령은 제외했습니다.\n"));
     text_table_end(&table);
 }

@@ -1,14 +1,15 @@
 /*
- * Executes one run of the single-point-of-failure search. It takes components down and measures the
- * effect of each failure.
+ * Executes one run of the single-point-of-failure search. It takes a component down and measures
+ * the effect.
  */
+#include <stddef.h>
 #include <string.h>
 
 #include "lab/session/history/history.h"
 #include "lab/output/report/spof_run.h"
 #include "sim/balancer/balancer.h"
+#include "sim/ledger/ledger.h"
 
-#define MAX_REPAIR_NS       (300 * SECOND_NS) /* The time allowed for crash recovery. */
 #define MAX_RESUME_ATTEMPTS 10000 /* Limits the attempts to continue after a script line fails. */
 
 static int64_t count_finished(const struct client_counts *from, const struct client_counts *to)
@@ -30,35 +31,31 @@ static uint64_t availability(const struct client_counts *from, const struct clie
 
 /* --- A single run ----------------------------------------------------------------------------- */
 
-/* Records a fault that the script itself causes in the baseline run. */
-static void record_script_fault(const struct spof_try *trial, const struct command *command)
-{
-    struct spof *spof = trial->notes;
-    struct text command_text = TEXT(spof->first_fault);
-    if (!verb_find(command_word(command, 0)))
-        return;
-    if (spof->faults++ == 0) {
-        spof->first_fault_ns = session_now(trial->session);
-        language_join(&command_text, command);
-    }
-}
-
 /* Returns the world in which components are taken down. */
 static struct world *spof_world(const struct spof_try *trial)
 {
     return session_variant(trial->session, trial->from ? 0 : trial->options->variant)->world;
 }
 
+bool spof_leaves_out(void *user, const struct command *command)
+{
+    struct command tail;
+    (void)user;
+    command_tail(&tail, command, strchr(command_word(command, 0), ':') != NULL);
+    return word_listed(command_word(&tail, 0), "at after every ramp") ||
+           command_effect(&tail) == EFFECT_FAULT || command_effect(&tail) == EFFECT_RECOVERY;
+}
+
 static bool should_skip_command(void *user, const struct command *command)
 {
     struct spof_try *trial = user;
-    if (!trial->session || session_now(trial->session) < trial->taken_ns ||
-        session_only_looks(command_word(command, 0)))
-        return false;
-    trial->acts_then = true;
-    if (trial->notes)
-        record_script_fault(trial, command);
-    return trial->part && spof_revives(spof_world(trial), trial->part, command);
+    if (spof_leaves_out(NULL, command)) {
+        trial->has_left_out = true;
+        return true;
+    }
+    /* Such a run may wait for the effect of a fault that no longer happens. */
+    return trial->has_left_out && strcmp(command_word(command, 0), "run") == 0 &&
+           strcmp(command_word(command, 1), "until") == 0;
 }
 
 struct session *spof_open(struct spof_try *trial, struct error *error)
@@ -108,27 +105,6 @@ static int64_t backends_of(struct world *world, const struct spof_part *componen
                : -1;
 }
 
-static void sample_counts(struct spof_run *run, struct world *world, bool include_losses)
-{
-    size_t rows = 1 + run->islands->count;
-    spof_read_counts(world, run->islands, include_losses, run->here);
-    if (run->untouched && run->log)
-        memcpy(&run->log[run->sample_index * rows], run->here, rows * sizeof *run->here);
-}
-
-/* Returns the counts of this run for the component's island, combined with those of the baseline
- * run for the other islands. */
-static struct client_counts isolated_counts_of(const struct spof_run *run,
-                                               const struct spof_watch *target)
-{
-    const struct client_counts *baseline =
-        run->log ? &run->log[run->sample_index * (1 + run->islands->count)] : NULL;
-    if (!baseline || run->untouched)
-        return run->here[0];
-    return spof_replace_counts(&baseline[0], &baseline[1 + target->island],
-                               &run->here[1 + target->island]);
-}
-
 static enum spof_slice slice_of(const struct client_counts *from, const struct client_counts *to)
 {
     int64_t finished_count = count_finished(from, to);
@@ -139,7 +115,7 @@ static enum spof_slice slice_of(const struct client_counts *from, const struct c
                                                       : SLICE_WELL;
 }
 
-static void update_target_slices(struct spof_watch *target, const struct client_counts *now,
+static void update_target_slices(struct spof_run *target, const struct client_counts *now,
                                  uint64_t now_ns)
 {
     uint64_t elapsed_slices = (now_ns - target->fault_ns) * SPOF_SLICES / target->span_ns;
@@ -152,7 +128,7 @@ static void update_target_slices(struct spof_watch *target, const struct client_
 
 /* Processes one sample, and records the end of the last 0.1 s interval in which requests failed
  * or hung, or users were offline. */
-static void update_target(struct spof_watch *target, const struct client_counts *now,
+static void update_target(struct spof_run *target, const struct client_counts *now,
                           struct world *world, uint64_t now_ns)
 {
     int64_t finished_count = count_finished(&target->previous, now);
@@ -170,11 +146,6 @@ static void update_target(struct spof_watch *target, const struct client_counts 
     target->previous = *now;
 }
 
-static bool has_samples_left(const struct spof_run *run)
-{
-    return !run->log || run->sample_index + 1 < run->looks;
-}
-
 /* Advances to the next sampling time and takes the sample. */
 static enum spof_step advance_to_next_sample(struct spof_run *run, struct session *session,
                                              uint64_t until_ns, uint64_t budget,
@@ -188,12 +159,8 @@ static enum spof_step advance_to_next_sample(struct spof_run *run, struct sessio
     if (!spof_go_to(session, next_ns, error))
         return SPOF_FAILED;
     run->next_ns = 0;
-    run->sample_index += run->log != NULL;
-    sample_counts(run, run->world, run->phase == SPOF_COUNTING && session_now(session) >= until_ns);
-    for (uint32_t i = 0; i < run->watch_count; i++) {
-        const struct client_counts now = isolated_counts_of(run, &run->watches[i]);
-        update_target(&run->watches[i], &now, run->world, session_now(session));
-    }
+    const struct client_counts now = spof_read_counts(run->world);
+    update_target(run, &now, run->world, session_now(session));
     return SPOF_MORE;
 }
 
@@ -211,7 +178,7 @@ static int64_t increase_between(int64_t from, int64_t to)
     return to > from ? to - from : 0;
 }
 
-static void target_list_replicas(struct spof_watch *target, const struct world *world)
+static void target_list_replicas(struct spof_run *target, const struct world *world)
 {
     const uint32_t primary = component_find(world, target->part->name);
     target->replica_count = 0;
@@ -224,7 +191,7 @@ static void target_list_replicas(struct spof_watch *target, const struct world *
 }
 
 /* The script may have removed a replica since the fault, so this walks the current components. */
-static void target_record_promotion(const struct spof_watch *target, const struct world *world)
+static void target_record_promotion(const struct spof_run *target, const struct world *world)
 {
     memset(target->part->promoted, 0, NAME_BYTES);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
@@ -246,8 +213,8 @@ static enum spof_cure spof_choose_cure(const struct world *world, const struct s
     return SPOF_CURE_HEARTBEAT;
 }
 
-static void record_target_results(struct spof_watch *target, const struct world *world,
-                                  uint64_t fault_ns, uint64_t end_ns)
+static void record_target_results(struct spof_run *target, struct world *world, uint64_t fault_ns,
+                                  uint64_t end_ns)
 {
     const struct client_counts *end = &target->previous;
     struct spof_part *component = target->part;
@@ -270,33 +237,32 @@ static void record_target_results(struct spof_watch *target, const struct world 
         target->removed_ns == TIME_NEVER ? TIME_NEVER : target->removed_ns - fault_ns;
     target_record_promotion(target, world);
     component->calls_failed = (uint64_t)(end->calls_failed - target->settled.calls_failed);
-    component->acked_lost = increase_between(target->at_fault.lost, end->lost);
-    component->unreachable = increase_between(target->at_fault.unreachable, end->unreachable);
+    component->unreachable = increase_between((int64_t)target->unreachable_at_fault,
+                                              (int64_t)ledger_of_all(world).unreachable);
+
+    /* Results are compared as bytes, so the summary's padding is not copied. */
+    const struct impact now = impact_read(world);
+    const struct impact impact = impact_between(&target->impact_at_fault, &now);
+    memcpy(&component->impact, &impact, offsetof(struct impact, is_down) + sizeof impact.is_down);
 }
 
-/* Takes down the target components at the world's current time. */
-static void take_down_components(struct spof_run *run, struct session *session, struct world *world)
+static void take_down_component(struct spof_run *run, struct session *session)
 {
+    const struct spof_part *component = run->part;
     struct error ignored_error;
-    sample_counts(run, world, true);
-    for (uint32_t i = 0; i < run->watch_count; i++) {
-        struct spof_watch *target = &run->watches[i];
-        target->at_fault = isolated_counts_of(run, target);
-        target->last_failure_ns = session_now(session);
-        target->removed_ns = TIME_NEVER;
-        target->backends = backends_of(world, target->part);
-        target_list_replicas(target, world);
-    }
-    for (uint32_t i = 0; i < run->watch_count; i++) {
-        const struct spof_part *component = run->watches[i].part;
-        if (component->for_good[0])
-            session_line(session, component->for_good, &ignored_error);
-        if (component->command[0]) /* The command may fail because the component is already down. */
-            session_line(session, component->command, &ignored_error);
-    }
-    sample_counts(run, world, true);
-    for (uint32_t i = 0; i < run->watch_count; i++)
-        run->watches[i].previous = isolated_counts_of(run, &run->watches[i]);
+    run->at_fault = run->slice_start = spof_read_counts(run->world);
+    run->impact_at_fault = impact_read(run->world);
+    run->unreachable_at_fault = ledger_of_all(run->world).unreachable;
+    run->fault_ns = run->last_failure_ns = session_now(session);
+    run->removed_ns = TIME_NEVER;
+    run->backends = backends_of(run->world, component);
+    target_list_replicas(run, run->world);
+
+    if (component->for_good[0])
+        session_line(session, component->for_good, &ignored_error);
+    if (component->command[0]) /* The command may fail because the component is already down. */
+        session_line(session, component->command, &ignored_error);
+    run->previous = spof_read_counts(run->world);
 }
 
 static enum spof_step fault_step(const struct spof *spof, const struct spof_try *trial,
@@ -307,52 +273,10 @@ static enum spof_step fault_step(const struct spof *spof, const struct spof_try 
     if (!spof_go_to(trial->session, spof->taken_ns, error))
         return SPOF_FAILED;
     run->world = spof_world(trial);
-    take_down_components(run, trial->session, run->world);
-    for (uint32_t i = 0; i < run->watch_count; i++) {
-        run->watches[i].slice_start = run->watches[i].at_fault;
-        run->watches[i].fault_ns = spof->taken_ns;
-        run->watches[i].span_ns = spof->settle_ns + SPOF_GOES_ON_NS;
-    }
+    take_down_component(run, trial->session);
+    run->span_ns = spof->settle_ns + SPOF_GOES_ON_NS;
     run->phase = SPOF_SETTLING;
     return SPOF_MORE;
-}
-
-/* Whether a write survived is known only when its data store responds again. */
-static enum spof_step begin_repair(struct spof_try *trial, struct spof_run *run)
-{
-    enum spof_step step = SPOF_DONE;
-    trial->part = NULL; /* Otherwise the repair would be skipped like the script's own repairs. */
-    for (uint32_t i = 0; i < run->watch_count && !run->untouched; i++) {
-        if (run->watches[i].part->unreachable == 0)
-            continue;
-        spof_repair(trial->session, run->world, run->watches[i].part);
-        step = SPOF_MORE;
-    }
-    run->phase = SPOF_REPAIRING;
-    run->next_ns = session_now(trial->session) + SECOND_NS;
-    return step;
-}
-
-static enum spof_step repair_step(struct session *session, struct spof_run *run,
-                                  uint64_t deadline_ns, uint64_t budget, struct error *error)
-{
-    bool is_waiting = false;
-    if (!session_approach(session, run->next_ns, budget))
-        return SPOF_MORE;
-    if (!spof_go_to(session, run->next_ns, error))
-        return SPOF_FAILED;
-    sample_counts(run, run->world, true);
-    for (uint32_t i = 0; i < run->watch_count; i++) {
-        const struct spof_watch *target = &run->watches[i];
-        const struct client_counts now = isolated_counts_of(run, target);
-        if (target->part->unreachable == 0 || target->is_repaired)
-            continue;
-        target->part->acked_lost = increase_between(target->at_fault.lost, now.lost);
-        run->watches[i].is_repaired = now.unreachable <= target->at_fault.unreachable;
-        is_waiting |= !target->is_repaired;
-    }
-    run->next_ns += SECOND_NS;
-    return is_waiting && run->next_ns <= deadline_ns ? SPOF_MORE : SPOF_DONE;
 }
 
 enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, struct spof_run *run,
@@ -362,16 +286,15 @@ enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, st
     uint64_t until_ns = spof->taken_ns + spof->settle_ns + (is_settling ? 0 : SPOF_GOES_ON_NS);
     if (run->phase == SPOF_BEFORE)
         return fault_step(spof, trial, run, budget, error);
-    if (run->phase == SPOF_REPAIRING)
-        return repair_step(trial->session, run, until_ns + MAX_REPAIR_NS, budget, error);
-    if (session_now(trial->session) < until_ns && has_samples_left(run))
+    if (session_now(trial->session) < until_ns)
         return advance_to_next_sample(run, trial->session, until_ns, budget, error);
-    spof_read_clients(run->world, is_settling ? run->settled : run->end, run->client_count);
-    for (uint32_t i = 0; i < run->watch_count; i++)
-        if (is_settling)
-            run->watches[i].settled = run->watches[i].previous;
-        else
-            record_target_results(&run->watches[i], run->world, spof->taken_ns, until_ns);
-    run->phase = SPOF_COUNTING;
-    return is_settling ? SPOF_MORE : begin_repair(trial, run);
+    if (is_settling) {
+        spof_read_clients(run->world, run->settled_clients, run->client_count);
+        run->settled = run->previous;
+        run->phase = SPOF_COUNTING;
+        return SPOF_MORE;
+    }
+    spof_read_clients(run->world, run->end_clients, run->client_count);
+    record_target_results(run, run->world, spof->taken_ns, until_ns);
+    return SPOF_DONE;
 }

@@ -1,6 +1,6 @@
 /*
- * Internal to the single-point-of-failure search. Declares a run in which components are taken
- * down, the request counts that the clients see, and the independent subsystems (islands).
+ * Internal to the single-point-of-failure search. Declares a run in which a component is taken
+ * down, and the request counts from which its availability is computed.
  */
 #ifndef LAB_OUTPUT_REPORT_SPOF_RUN_H
 #define LAB_OUTPUT_REPORT_SPOF_RUN_H
@@ -17,7 +17,6 @@ struct client_counts {
     int64_t offline, stranded;
     int64_t calls_failed;       /* Failed downstream calls of servers. */
     int64_t produced, appended; /* Records that servers sent to Kafka, and that brokers stored. */
-    int64_t lost, unreachable;
 };
 
 /* The counts of a single client, or of the runs of a route. */
@@ -26,28 +25,9 @@ struct spof_client_tally {
     int64_t connected, stranded; /* WebSockets only. A stranded user is not connected. */
 };
 
-/* An island is an independent subsystem. A failure on one island does not affect the others, so
- * one component of each can be taken down in the same run. */
-struct islands {
-    uint32_t count; /* 1 if every component may depend on every other. */
-    /* Each component's island, counted from 0, or NULL if there is only one island. */
-    uint32_t *of;
-};
-void islands_find(const struct world *world, struct islands *islands);
-void islands_free(struct islands *islands);
-
-/* Fills 1 + islands->count rows: the total, and then one per island if there are several. With
- * `include_losses`, it also looks up lost and unreachable writes, which is slower. */
-void spof_read_counts(struct world *world, const struct islands *islands, bool include_losses,
-                      struct client_counts *rows);
+struct client_counts spof_read_counts(struct world *world);
 /* Fills an entry for each client, and then for each route. */
 void spof_read_clients(struct world *world, struct spof_client_tally *clients, uint32_t count);
-
-/* Returns total - removed + added, which is the total with one island's counts replaced by those
- * from another run. */
-struct client_counts spof_replace_counts(const struct client_counts *total,
-                                         const struct client_counts *removed,
-                                         const struct client_counts *added);
 
 /* --- A single run (spof_run.c) ---------------------------------------------------------------- */
 
@@ -62,14 +42,11 @@ struct spof_try {
     const char *script;
     size_t bytes;
     uint64_t taken_ns;
-    const struct spof_part *part; /* The component to take down, or NULL for the baseline run. */
-    /* Receives the script's own faults, or is NULL if another run records them. */
-    struct spof *notes;
     /* A session at the time of the fault to copy, or NULL to run from the start. */
     const struct session *from;
     /* With `from`, spof_open reuses the memory of the previous session. */
     struct session *session;
-    bool acts_then; /* Set once a script command acts at or after the time of the fault. */
+    bool has_left_out; /* A line of the script was left out. */
 };
 
 /* Opens the run's session. Returns NULL and sets `error` on failure. */
@@ -81,46 +58,33 @@ bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error);
 
 #define SPOF_SAMPLE_INTERVAL_NS (100 * MS_NS) /* How often the request counts are sampled. */
 
-/* Tracks one component that is taken down. Its counts are those that all clients would see if it
- * were the only failure: at the fault (`at_fault`), at the previous sample (`previous`) and
- * after the warm-up period (`settled`). */
-struct spof_watch {
+/* One run, in which a component is taken down. It has the counts at the fault (`at_fault`), at the
+ * previous sample (`previous`) and after the time allowed for failover (`settled`). */
+struct spof_run {
     uint32_t replicas[16], replica_count; /* The component had these replicas before the fault. */
     uint64_t last_recovery_ns;            /* The last sample in which `recovered` rose, or 0. */
     uint64_t last_offline_ns; /* The last sample with more users offline than before, or 0. */
     struct spof_part *part;   /* It has no command in the baseline run. */
-    uint32_t island;
+    struct impact impact_at_fault;
+    uint64_t unreachable_at_fault;
     struct client_counts at_fault, previous, settled;
     /* The last sample in which requests failed, and when the balancer removed the component. */
     uint64_t last_failure_ns, removed_ns;
     struct client_counts slice_start; /* The counts at the start of the current slice. */
     uint32_t slice;
     uint64_t fault_ns, span_ns; /* The start and total length of the slices. */
-    bool is_repaired;           /* Its writes are reachable again. */
     bool undelivered;           /* Servers kept producing, but no Kafka broker stored a record. */
     int64_t backends;           /* The balancer's healthy backends before the fault. */
-};
-
-/* One run, in which one component of each island is taken down at the same instant. */
-struct spof_run {
-    const struct islands *islands;
-    struct client_counts *here; /* The current counts, from spof_read_counts. */
-    struct client_counts
-        *log; /* The baseline run's counts at each sample, or NULL if there is only one island. */
-    bool untouched; /* This is the baseline run. */
-    /* The current sample's index in `log`, and the number of samples. */
-    uint32_t sample_index, looks;
-    struct spof_watch *watches;
-    uint32_t watch_count;
-    struct spof_client_tally *settled, *end;
+    bool untouched;             /* This is the baseline run. */
+    struct spof_client_tally *settled_clients, *end_clients;
     uint32_t client_count;
-    enum { SPOF_BEFORE, SPOF_SETTLING, SPOF_COUNTING, SPOF_REPAIRING } phase;
-    struct world *world; /* The world in which the components were taken down. */
+    enum { SPOF_BEFORE, SPOF_SETTLING, SPOF_COUNTING } phase;
+    struct world *world; /* The world in which the component was taken down. */
     uint64_t next_ns;    /* The time of the next sample, or 0 if it is not chosen yet. */
 };
 
 /* Runs one step of the search in the open session, using about `budget` events. The steps take
- * down the target components and fill in their results, except for the per-client results. */
+ * down the component and fill in its results, except for the per-client results. */
 enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, struct spof_run *run,
                              uint64_t budget, struct error *error);
 

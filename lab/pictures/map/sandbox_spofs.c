@@ -72,12 +72,17 @@ void spof_marks_refresh(struct model *model)
     free(script);
 }
 
+/* Other screens, such as Find the limit, need the time for their own work. */
+bool spof_marks_are_searching(const struct model *model)
+{
+    return get_spof_marks(model)->search && (model->screen->shows & SHOWS_WORLD);
+}
+
 bool spof_marks_advance_search(struct model *model)
 {
     struct spof_marks *marks = get_spof_marks(model);
     uint32_t done_before = 0, done = 0;
-    /* Other screens, such as Find the limit, need the time for their own work. */
-    if (!marks->search || !(model->screen->shows & SHOWS_WORLD))
+    if (!spof_marks_are_searching(model))
         return false;
     assert(marks->script && marks->result && !marks->has_failed);
     spof_search_runs(marks->search, &done_before);

@@ -13,6 +13,8 @@ void spof_marks_start_search(struct model *model);
 void spof_marks_clear(struct model *model);
 /* Searches again if the system has been edited since the search began. */
 void spof_marks_refresh(struct model *model);
+/* Returns whether the search needs frames, which a paused clock does not ask for. */
+bool spof_marks_are_searching(const struct model *model);
 /* Does one slice of the search. Returns true while more is due. */
 bool spof_marks_advance_search(struct model *model);
 

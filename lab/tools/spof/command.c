@@ -13,7 +13,7 @@
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/tools/import/import.h"
-#include "lab/output/export/json.h"
+#include "lab/output/export/impact_json.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
 #include "lab/tui/term/wall_clock.h"
@@ -126,8 +126,8 @@ static void faults_put(struct json *json, const struct spof_part *part)
         json_string(json, "fault", spof_fault_name(fault));
         json_bool(json, "spof", outcome->spof);
         percent_put(json, "availability", outcome->availability);
-        json_u64(json, "failed", outcome->failed);
-        json_u64(json, "acked_lost", (uint64_t)outcome->acked_lost);
+        json_u64(json, "acked_lost", outcome->impact.lost);
+        impact_json_write(json, &outcome->impact);
         json_close(json, '}');
     }
     json_close(json, ']');
@@ -140,7 +140,7 @@ static void part_put(struct json *json, const struct spof *spof, const struct sp
     json_string(json, "kind", part->kind);
     json_bool(json, "spof", part->spof);
     percent_put(json, "availability", part->availability);
-    json_u64(json, "acked_lost", (uint64_t)part->acked_lost);
+    json_u64(json, "acked_lost", part->impact.lost);
     if (part->recovered_after_ns == TIME_NEVER)
         json_null(json, "recovered_after_ns");
     else
@@ -153,6 +153,7 @@ static void part_put(struct json *json, const struct spof *spof, const struct sp
     clients_put(json, spof, part);
     json_string(json, "fault", spof_fault_name(part->fault));
     faults_put(json, part);
+    impact_json_write(json, &part->impact);
     json_close(json, '}');
 }
 
@@ -171,7 +172,7 @@ static void document_put(const struct spof *spof, const char *file, const char *
         json_null(&json, "untouched_availability");
     else
         percent_put(&json, "untouched_availability", spof->untouched);
-    json_u64(&json, "scheduled_faults", spof->faults);
+    json_u64(&json, "scheduled_faults", spof->left_out);
     json_open(&json, "parts", '[');
     for (uint32_t i = 0; i < spof->count; i++)
         part_put(&json, spof, &spof->parts[i]);

@@ -1,7 +1,7 @@
 /* Formats the result of the worst-case search as text and as JSON. */
 #include <string.h>
 
-#include "lab/output/export/json.h"
+#include "lab/output/export/impact_json.h"
 #include "lab/base/words/printable.h"
 #include "lab/tools/spof/worst_case.h"
 
@@ -118,9 +118,9 @@ static void append_fault_set(struct report_writer *writer, const struct worst_se
     text_add(text, tr(language, "\n    availability ", "\n    가용성 "));
     value_add_screen(text,
                      &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
-    text_printf(
-        text, tr(language, ", acknowledged writes lost: %s\n", ", 성공 응답 후 유실된 쓰기 %s건\n"),
-        GROUPED(set->acked_lost));
+    text_add(text, "; ");
+    impact_append_line(text, &set->impact, language);
+    text_add_char(text, '\n');
     if (has_given_faults)
         return;
     text_add(text, "    ");
@@ -200,10 +200,11 @@ static void write_fault_set_json(struct json *json, const struct worst *worst,
     json_close(json, ']');
     json_value(json, "availability",
                &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
-    json_u64(json, "acked_lost", set->acked_lost);
+    json_u64(json, "acked_lost", set->impact.lost);
     text_clear(&text);
     append_repeat_command(&text, set, options);
     json_string(json, "repeat", report_buffer);
+    impact_json_write(json, &set->impact);
     json_close(json, '}');
 }
 

@@ -86,7 +86,8 @@ static bool world_build(struct worst_search *search, const uint32_t goal_lines[G
                                             .seed = spof->seed,
                                             .sets = spof->sets,
                                             .file = spof->file,
-                                            .alone = true};
+                                            .alone = true,
+                                            .leaves_out = spof_leaves_out};
     struct worst *result = search->result;
     struct error error = {0};
     uint32_t invalid_index;

@@ -7,13 +7,6 @@
 #include "lab/session/runner/runner.h"
 #include "lab/tools/spof/trial.h"
 
-static struct client_counts read_client_counts(struct world *world)
-{
-    struct client_counts rows[2];
-    spof_read_counts(world, &(struct islands){.count = 1}, true, rows);
-    return rows[0];
-}
-
 static int64_t count_lost_writes(struct world *world)
 {
     int64_t lost = 0;
@@ -61,11 +54,10 @@ static void judge_trial(const struct worst_search *search, struct worst_trial *t
     struct worst_set *set = trial->set;
     goals_judge(&trial->measurement, trial->session, &set->judgment);
     goals_end(&trial->measurement);
-    const struct client_counts end = read_client_counts(world);
+    const struct client_counts end = spof_read_counts(world);
     set->availability = spof_availability_between(&trial->recovered_counts, &end);
-    set->acked_lost = end.lost > trial->initial_counts.lost
-                          ? (uint64_t)(end.lost - trial->initial_counts.lost)
-                          : 0;
+    const struct impact impact = impact_read(world);
+    set->impact = impact_between(&trial->initial_impact, &impact);
     if (!search->result->goals.count)
         judge_losses(&set->judgment, count_lost_writes(world) - trial->lost_before);
 }
@@ -91,7 +83,7 @@ bool worst_trial_step(const struct worst_search *search, struct worst_trial *tri
     struct world *world = session_variant(trial->session, 0)->world;
     switch (trial->phase) {
     case TRIAL_NEW:
-        trial->initial_counts = read_client_counts(world);
+        trial->initial_impact = impact_read(world);
         trial->lost_before = count_lost_writes(world);
         schedule_fault(search, trial);
         return false;
@@ -103,7 +95,7 @@ bool worst_trial_step(const struct worst_search *search, struct worst_trial *tri
         schedule_fault(search, trial);
         return false;
     case TRIAL_RECOVERING:
-        trial->recovered_counts = read_client_counts(world);
+        trial->recovered_counts = spof_read_counts(world);
         if (!goals_begin(&trial->measurement, &search->result->goals, trial->session))
             abort();
         trial->phase = TRIAL_FIRST_HALF;

@@ -12,7 +12,8 @@ struct worst_trial {
     enum { TRIAL_NEW, TRIAL_FAULTS, TRIAL_RECOVERING, TRIAL_FIRST_HALF, TRIAL_SECOND_HALF } phase;
     uint32_t fault;    /* The index of the next fault to inject. */
     uint64_t until_ns; /* The end of the phase, or the time of that fault. */
-    struct client_counts initial_counts, recovered_counts;
+    struct client_counts recovered_counts;
+    struct impact initial_impact;
     int64_t lost_before;
     struct goals_measurement measurement;
     bool failed;

@@ -30,7 +30,7 @@ struct worst_set {
     uint64_t position;  /* The position in the order of the trials. */
     struct goals_judgment judgment;
     uint64_t availability; /* The availability during the measurement. PERCENT_ONE is 1%. */
-    uint64_t acked_lost;   /* Acknowledged writes lost since the first fault. */
+    struct impact impact;  /* What users suffered since the first fault. */
 };
 
 enum worst_stage { WORST_SETTLING, WORST_SINGLES, WORST_PAIRS, WORST_TIMES };

@@ -93,6 +93,7 @@ static const struct action offers[] = {
     {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
 static const struct listener listener = {.closed = release_sandbox_state,
                                          .on_snapshot = sandbox_update_view_after_edit,
+                                         .moves = spof_marks_are_searching,
                                          .work = spof_marks_advance_search};
 
 const struct screen sandbox_screen = {.name = "sandbox",

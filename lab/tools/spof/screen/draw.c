@@ -30,6 +30,15 @@ static const char *format_spof_reason(struct frame_context *frame, const struct 
     return frame_context_print(frame, "%s", text);
 }
 
+static const char *format_spof_result(struct frame_context *frame, const struct spof *spof,
+                                      const struct spof_part *component)
+{
+    char impact[WORDS_BYTES] = "";
+    impact_append_line(&TEXT(impact), &component->impact, frame->model->language);
+    return frame_context_print(frame, "%s (%s)", format_spof_reason(frame, spof, component),
+                               impact);
+}
+
 static void mark_spof(struct frame_context *frame, const struct part *component, struct ui_box *box)
 {
     const struct spof *spof = singles_of(frame->model)->spof;
@@ -110,12 +119,7 @@ static const char *describe_selected_spof(struct frame_context *frame, const str
 {
     const char *text = frame_context_print(
         frame, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
-        component->name, format_spof_reason(frame, spof, component));
-    if (component->acked_lost > 0)
-        text = frame_context_print(
-            frame,
-            TR("%s Acknowledged writes lost: " UI_BAD("%s") ".", "%s 유실: " UI_BAD("%s건") "."),
-            text, GROUPED((uint64_t)component->acked_lost));
+        component->name, format_spof_result(frame, spof, component));
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
         text = frame_context_print(frame, "%s%s %s %s", text,
                                    i ? "," : TR(" Availability:", " 가용성:"), spof->clients[i],
@@ -126,19 +130,18 @@ static const char *describe_selected_spof(struct frame_context *frame, const str
 static void summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     const struct spof *spof = singles_of(frame->model)->spof;
-    char summary[WORDS_BYTES] = "", warning[WORDS_BYTES] = "";
+    char summary[WORDS_BYTES] = "";
     spof_sum(&TEXT(summary), spof, frame->model->language);
-    spof_warning(&TEXT(warning), spof, frame->model->language);
     const char *text = frame_context_print(
         frame,
         TR(UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
                            "Availability "
-                           "is measured over the last %d s of each outage.%s" UI_WARN("%s"),
+                           "is measured over the last %d s of each outage.",
            UI_STRONG("%s") "\n구성 요소마다 강제 종료, 프리즈, 전원 차단을 %d초씩 주입했습니다. "
                            "가용성은 마지막 %d초의 "
-                           "측정값입니다.%s" UI_WARN("%s")),
+                           "측정값입니다."),
         summary, (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
-        (int)(SPOF_GOES_ON_NS / SECOND_NS), warning[0] ? "\n" : "", warning);
+        (int)(SPOF_GOES_ON_NS / SECOND_NS));
     ui_paragraph(canvas, live_take_rows(body, ui_paragraph_rows(body->columns, text) + 1), 0,
                  STYLE_TEXT, text);
 }
@@ -158,7 +161,7 @@ static void draw_phone_spofs(struct frame_context *frame, struct canvas *canvas,
             format_availability(frame, spof_shown_availability(state->spof, component)));
         phone_draw_row(canvas, &list, i,
                        &(struct phone_row){
-                           label, tag, .note = format_spof_reason(frame, state->spof, component)});
+                           label, tag, .note = format_spof_result(frame, state->spof, component)});
     }
 }
 

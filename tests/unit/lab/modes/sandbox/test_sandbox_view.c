@@ -110,6 +110,24 @@ static void spof_marks_follow_an_edit_but_not_a_fault(void **state)
     close_lab(lab);
 }
 
+/* The main loop does background work only while the model asks for frames. */
+static void the_searches_finish_while_the_clock_is_paused(void **state)
+{
+    (void)state;
+    struct lab *lab = open_system_by_name("one-web");
+    type(lab, " ");
+    assert_false(update_wants_frames(&lab->model));
+    type(lab, "!");
+    while (update_wants_frames(&lab->model))
+        update_work(&lab->model);
+    assert_shows(lab, "SPOFs: ");
+
+    type(lab, "m");
+    assert_false(lab->model.drive.playing);
+    assert_true(update_wants_frames(&lab->model));
+    close_lab(lab);
+}
+
 static void an_experiment_keeps_its_picture_until_a_component_is_added(void **state)
 {
     (void)state;
@@ -240,6 +258,7 @@ int main(void)
         cmocka_unit_test(the_redis_box_shows_its_persistence),
         cmocka_unit_test(a_failover_moves_the_role_and_names_the_dead_target),
         cmocka_unit_test(the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault),
+        cmocka_unit_test(the_searches_finish_while_the_clock_is_paused),
         cmocka_unit_test(spof_marks_follow_an_edit_but_not_a_fault),
         cmocka_unit_test(an_experiment_keeps_its_picture_until_a_component_is_added),
         cmocka_unit_test(an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison),

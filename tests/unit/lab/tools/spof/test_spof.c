@@ -96,7 +96,7 @@ static void what_any_client_depends_on_is_a_single_point(void **state)
     assert_ptr_equal(cache, &spof->parts[0]);
     assert_true(cache->spof && cache->refused > 5000 && cache->timed_out == 0);
     assert_int_equal(cache->recovered_after_ns, TIME_NEVER);
-    assert_int_equal(cache->acked_lost, 1000); /* No snapshot was due within 10 s. */
+    assert_int_equal(cache->impact.lost, 1000); /* No snapshot was due within 10 s. */
     assert_int_equal(cache->unreachable, 1000);
     assert_in_range(cache->availability, 8 * PERCENT_ONE, 10 * PERCENT_ONE);
     assert_in_range(other->availability, 90 * PERCENT_ONE, 92 * PERCENT_ONE);
@@ -174,10 +174,10 @@ static void losses_are_counted_after_the_repair(void **state)
               2);
     const struct spof_part *db = part(spof, "db");
     assert_string_equal(db->command, "power-cut a");
-    assert_in_range(db->acked_lost, 1, 101);
+    assert_in_range(db->impact.lost, 1, 101);
     assert_true(db->outcomes[SPOF_KILL].tried && db->outcomes[SPOF_HANG].tried);
-    assert_int_equal(db->outcomes[SPOF_KILL].acked_lost, 0);
-    assert_int_equal(db->outcomes[SPOF_HANG].acked_lost, 0);
+    assert_int_equal(db->outcomes[SPOF_KILL].impact.lost, 0);
+    assert_int_equal(db->outcomes[SPOF_HANG].impact.lost, 0);
     free(spof);
 }
 
@@ -245,36 +245,57 @@ static void a_bus_is_a_single_point(void **state)
     /* A frozen server still accepts the balancer's TCP checks, so it keeps its users. */
     const struct spof_part *a = part(spof, "a");
     assert_false(a->outcomes[SPOF_KILL].spof);
-    assert_true(a->spof && a->fault == SPOF_HANG);
-    assert_string_equal(a->command, "pause a");
+    assert_true(a->spof && a->outcomes[SPOF_HANG].spof);
+    for (enum spof_fault fault = 0; fault < SPOF_FAULTS; fault++)
+        assert_true(impact_harm(&a->outcomes[fault].impact) <= impact_harm(&a->impact));
     free(spof);
 }
 
-static void faults_of_the_run_itself_are_told(void **state)
+static void a_fault_is_summarized_from_the_users_side(void **state)
 {
     (void)state;
-    char words[400];
-    struct text text = TEXT(words);
-    struct spof *spof = found(WORLD "at 12s kill cache\nat 14s start cache\nrun 20s\n", 1);
-    assert_int_equal(spof->faults, 2);
-    assert_int_equal(spof->first_fault_ns, 12 * SECOND_NS);
-    text_clear(&text);
-    spof_warning(&text, spof, LANGUAGE_EN);
-    assert_non_null(strstr(words, "(00:12.0 kill cache, +1)"));
-    free(spof);
-    spof = found(WORLD "at 2s kill cache\nat 4s start cache\nrun 20s\n", 1);
-    assert_int_equal(spof->faults, 0);
+    struct spof *spof =
+        found("machine a\nmachine b\nmachine c\nmachine d\nadd server one on b sessions=memory\n"
+              "add server two on c sessions=memory\nadd balancer lb on d to=one,two policy=cookie\n"
+              "add client users on a to=lb op=http rate=20/s people=20 timeout=1s\nrun 20s\n",
+              1);
+    const struct spof_part *lb = part(spof, "lb");
+    assert_in_range(lb->impact.failed, 1100, 1300);
+    assert_true(lb->impact.is_down);
+    assert_in_range(lb->impact.downtime_ns, 58 * SECOND_NS, 60 * SECOND_NS);
+    assert_in_range(part(spof, "one")->outcomes[SPOF_KILL].impact.logged_out, 5, 15);
     free(spof);
 }
 
-/* Idle stores have nothing to do with the others, so their five faults share runs with the seven
- * faults of the others.  A line that is still to come and may change
- * the world has each part go alone, in a run from the start. */
-static void shared_runs_and_runs_from_the_start_find_the_same(void **state)
+static void the_files_own_faults_are_left_out(void **state)
+{
+    static const char *const scripts[] = {
+        WORLD "at 2s kill cache\nrun 20s\n",
+        WORLD "every 3s pause cache for 2s\nrun 20s\n",
+        WORLD "kill cache\nrun 20s\n",
+        WORLD "run 20s\nact 2s 0 kill cache\n",
+        WORLD "run 5s\npower-cut redis-1\nrun 15s\n",
+        WORLD "after 4s set orders rate=0/s\nrun 20s\n",
+        WORLD "at 2s kill cache\nrun until orders.refused > 0\nrun 20s\n"};
+    (void)state;
+    struct spof *plain = found(WORLD "run 20s\n", 1);
+    assert_int_equal(plain->left_out, 0);
+    for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
+        struct spof *spof = found(scripts[i], 1);
+        assert_int_equal(spof->left_out, 1);
+        spof->left_out = 0;
+        assert_memory_equal(spof, plain, sizeof *spof);
+        free(spof);
+    }
+    free(plain);
+}
+
+/* A line that is still to come may change the world, so each run then starts from 0 s. */
+static void copies_and_runs_from_the_start_find_the_same(void **state)
 {
     (void)state;
     struct spof *one = found(TWO "run 20s\n", 1);
-    assert_int_equal(runs, 8);
+    assert_int_equal(runs, 13);
     struct spof *many = found(TWO "run 15s\n" SETS_THE_SAME "run 5s\n", 8);
     assert_int_equal(runs, 13);
     assert_int_equal(one->count, many->count);
@@ -362,7 +383,7 @@ static void the_time_to_recover_is_counted(void **state)
 {
     (void)state;
     struct spof *spof = found(
-        WORLD "machine redis-2\nadd store spare on redis-2\nat 14s set orders to=spare\nrun 20s\n",
+        WORLD "machine redis-2\nadd store spare on redis-2\nrun 14s\nset orders to=spare\nrun 6s\n",
         1);
     const struct spof_part *cache = part(spof, "cache");
     assert_false(cache->spof);
@@ -385,6 +406,12 @@ static void a_script_asks_for_it_like_for_any_metric(void **state)
     assert_non_null(strstr(said, "orders has no fallback address"));
     line(session, "set more rate=400/s");
     assert_true(holds(session, "spof.parts == other,app-1~redis-2,cache"));
+    /* A typed fault is left out, but the edit after it still counts. */
+    line(session, "kill cache");
+    line(session, "run 1s");
+    line(session, "set more rate=1/s");
+    assert_true(holds(session, "spof.count == 3"));
+    assert_string_equal(session_spof(session, 0)->parts[0].name, "cache");
     refused(session, "expect spof.counts == 1", ERROR_UNKNOWN_METRIC, 13);
     session_close(session);
 }
@@ -424,7 +451,7 @@ static void what_a_lesson_hides_no_report_tells(void **state)
     refused(session, "print spof.parts", ERROR_HIDDEN, 7);
     session_hide(session, NULL);
     line(session, "print spof.parts");
-    assert_string_equal(said, "spof.parts cache,app-1~redis-2,other\n");
+    assert_string_equal(said, "spof.parts cache,other,app-1~redis-2\n");
     session_close(session);
 }
 
@@ -456,9 +483,10 @@ int main(void)
         cmocka_unit_test(disconnected_websockets_are_cut_off),
         cmocka_unit_test(a_client_without_a_column_counts_too),
         cmocka_unit_test(losses_are_counted_after_the_repair),
-        cmocka_unit_test(faults_of_the_run_itself_are_told),
+        cmocka_unit_test(a_fault_is_summarized_from_the_users_side),
+        cmocka_unit_test(the_files_own_faults_are_left_out),
         cmocka_unit_test(the_result_does_not_depend_on_the_number_of_jobs),
-        cmocka_unit_test(shared_runs_and_runs_from_the_start_find_the_same),
+        cmocka_unit_test(copies_and_runs_from_the_start_find_the_same),
         cmocka_unit_test(copies_find_what_runs_from_the_start_find),
         cmocka_unit_test(only_the_same_search_is_recalled),
         cmocka_unit_test(for_good_is_for_good),
