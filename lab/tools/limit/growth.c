@@ -417,9 +417,10 @@ static void growth_predict_latency(const struct growth *growth, const struct gro
                              run_ns + (goal_ns / p99_ns - 1) * (double)last.max / slope);
 }
 
-/* Copy-on-write can double the memory of Redis while it saves, and no trend predicts that. */
+/* Copy-on-write can double the memory of Redis while it saves, and no trend predicts that. The data
+ * counts with the size that it reaches in a soak run. */
 static bool growth_fork_may_exhaust_memory(const struct growth *growth, struct world *world,
-                                           uint32_t redis)
+                                           uint32_t redis, uint64_t soak_ns)
 {
     if (!parameter_text(world, redis, STORE_SAVE)[0] &&
         !parameter_get(world, redis, STORE_APPENDONLY))
@@ -427,9 +428,8 @@ static bool growth_fork_may_exhaust_memory(const struct growth *growth, struct w
     uint32_t host = component_at(world, redis)->machine;
     uint64_t container_bytes = container_setting(world, redis, CONTAINER_MEMORY);
     const uint32_t owner = container_bytes ? redis : host;
-    const double added =
-        fmax(0, growth_project_memory(growth, world, owner, (double)LIMIT_SOAK_NS) -
-                    growth_project_memory(growth, world, owner, 0));
+    const double added = fmax(0, growth_project_memory(growth, world, owner, (double)soak_ns) -
+                                     growth_project_memory(growth, world, owner, 0));
     const uint64_t bytes = memory_of(world, redis) + (uint64_t)added;
     return (container_bytes && 2 * bytes > container_bytes) ||
            (uint64_t)metric_by_name(world, host, "ram_used") + (uint64_t)added + bytes >
@@ -456,7 +456,7 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
                                  run_ns + growth_find_exhaustion_ns(growth, series, world));
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
-        forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(growth, world, id);
+        forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(growth, world, id, soak_ns);
         forecast.may_expire |=
             forecast.resource == GROWTH_MEMORY && metric_by_name(world, id, "expires") > 0;
     }
