@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "lab/base/words/words.h"
 #include "lab/session/history/history.h"
 #include "lab/output/report/spof_run.h"
 #include "sim/balancer/balancer.h"
