@@ -57,12 +57,6 @@ static bool read_dark(struct world *world, uint32_t id, struct value *value)
     return metric_result(value, outage_seconds_ns(world, outage_seconds_total(world)));
 }
 
-static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)
-{
-    (void)id;
-    return metric_result(value, ledger_of_all(world).lost);
-}
-
 static bool read_lost(struct world *world, uint32_t id, struct value *value)
 {
     (void)id;
@@ -180,10 +174,8 @@ static const struct metric metrics[] = {
      "처리한 시뮬레이션 이벤트 수", .sense = SENSE_NEUTRAL},
     {"acked", UNIT_COUNT, METRIC_COUNTER, 0, read_acked, "Successful requests across all clients",
      "전체 클라이언트의 성공한 요청 수", .sense = SENSE_BENEFIT, .flags = METRIC_PROGRESS},
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
-     "Acknowledged writes that were lost, across all clients and servers",
-     "성공 응답 후 유실된 쓰기 수(전체 클라이언트와 서버)", .sense = SENSE_HARM,
-     .flags = METRIC_DATA_LOSS},
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "The same as `lost`",
+     "`lost`와 같습니다", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
     {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
      "Acknowledged writes of all clients and servers that are lost as of now, even if the store is "
      "still down",

@@ -72,7 +72,7 @@ label_tests(exhaustive NAMED every_lesson fix_lessons fix_shortcuts_all lesson_c
 label_tests(costly NAMED "^experiment_.*" answers_page measured_page belief_runs answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
 label_tests(costly NAMED link_notices released "released_(lessons|scripts)" author_views map_questions plain_lesson_input command_line content_paths shell
-            warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
+            warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run impact_report)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks

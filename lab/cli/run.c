@@ -15,6 +15,7 @@
 #include "lab/output/export/document.h"
 #include "lab/output/export/rows_file.h"
 #include "lab/output/report/health.h"
+#include "lab/output/report/impact_report.h"
 #include "lab/output/report/report.h"
 #include "lab/session/link.h"
 #include "lab/session/session.h"
@@ -27,7 +28,8 @@
 #define HISTORY_BYTES (256ull << 20) /* of a script that goes back */
 #define REPORT_BYTES  65536
 
-enum form { FORM_TEXT, FORM_JSON, FORM_CSV, FORM_QUIET };
+/* FORM_QUIET prints what the user asked for but no report. FORM_SILENT prints only failures. */
+enum form { FORM_TEXT, FORM_JSON, FORM_CSV, FORM_QUIET, FORM_SILENT };
 
 struct run {
     const char *file;
@@ -39,9 +41,10 @@ struct run {
     unsigned set_count;
     const char *prints[SETS_MAX]; /* the metrics of --print */
     unsigned print_count;
-    struct rows_file rows; /* of --csv */
-    bool live;             /* standard output is no file: each message is flushed */
-    bool spoke;            /* the script printed something itself */
+    struct rows_file rows;  /* of --csv */
+    bool live;              /* standard output is no file: each message is flushed */
+    bool lists_differences; /* --differences */
+    bool spoke;             /* the script printed something itself */
     struct outputs outputs;
     struct session *session;
 };
@@ -69,7 +72,7 @@ static void on_text(void *user, int variant, const char *words)
     size_t bytes = strlen(words);
     const char *name = name_of(run, variant);
     run->spoke = true;
-    if (run->form != FORM_TEXT)
+    if (run->form != FORM_TEXT && run->form != FORM_QUIET)
         return;
     if (name[0])
         printf("[%s]\n", name);
@@ -245,6 +248,9 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     case 'q':
         return form_take(run, FORM_QUIET);
     case 'k':
+    case 'd':
+        run->lists_differences = true;
+        return true;
     case 'n':
         run->outputs.keeps_values = option->letter == 'k';
         return true;
@@ -308,14 +314,16 @@ static int expects_failed(struct run *run)
     return failed ? STATUS_FAILED : STATUS_HELD;
 }
 
-/* What a person wants to know at the end. */
-static void summary(struct run *run)
+static void print_final_report(struct run *run)
 {
     static char report[REPORT_BYTES];
     struct text text = TEXT(report);
     unsigned held = 0, count = session_expectations(run->session);
     /* --until may end the run before that line. */
     bool told = run->spoke && script_runs(session_script(run->session), "report", "ledger");
+    impact_report(run->session, &text, run->language);
+    if (text.used != 0)
+        on_text(run, -1, report);
     for (uint32_t i = 0; i < session_variants(run->session) && !told; i++) {
         struct world *world = session_variant(run->session, i)->world;
         text_clear(&text);
@@ -339,10 +347,10 @@ static void summary(struct run *run)
         if (text.used)
             on_text(run, (int)i, report);
     }
-    struct error error;
-    bool table = script_runs(session_script(run->session), "report", "variants");
-    if (session_variants(run->session) > 1 && !table)
-        session_line(run->session, "report variants", &error);
+    if (session_variants(run->session) > 1 && !run->lists_differences &&
+        !script_runs(session_script(run->session), "report", "variants"))
+        puts(tr(run->language, "Add --differences to list every setting and metric that differs.",
+                "값이 다른 설정과 지표를 모두 보려면 --differences를 지정하세요."));
     for (uint32_t i = 0; i < count; i++)
         held += session_expectation(run->session, i)->held;
     if (count)
@@ -391,10 +399,12 @@ static int finish(struct run *run)
     if (run->form == FORM_JSON)
         document_json(stdout, run->session, run->file);
     if (run->form == FORM_TEXT)
-        summary(run);
+        print_final_report(run);
+    if (run->lists_differences && session_variants(run->session) > 1)
+        session_line(run->session, "report variants", &(struct error){0});
     if (state != SESSION_OVER)
         batch_say_skipped(run->file, run->session, run->language);
-    if (run->form != FORM_QUIET)
+    if (run->form != FORM_QUIET && run->form != FORM_SILENT)
         batch_say_early(run->file, run->session, run->language);
     for (unsigned i = 0; i < run->print_count; i++)
         status = metric_print(run, run->prints[i]) ? status : STATUS_WRONG;
@@ -475,7 +485,7 @@ int batch_run(int argc, char **argv, enum language language)
 int batch_run_file(const char *path, enum language language)
 {
     struct run run = {.file = path,
-                      .form = FORM_QUIET,
+                      .form = FORM_SILENT,
                       .language = language,
                       .until_ns = TIME_NEVER,
                       .every_ns = SECOND_NS};

@@ -3,6 +3,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>
@@ -46,6 +47,17 @@ static bool total_of(const char *hidden, const char *metric)
            (!metric[5 + bytes] || metric[5 + bytes] == '.');
 }
 
+/* These sum up so many metrics that they could reveal the answer to any prediction. */
+static bool is_summary_figure(const char *metric)
+{
+    char name[2 * NAME_BYTES];
+    snprintf(name, sizeof name, "%s", metric);
+    char *suffix = strrchr(name, '.');
+    if (suffix != strchr(name, '.'))
+        *suffix = 0;
+    return word_listed(name, "world.total_lost world.total_failed world.slow world.wrong");
+}
+
 /* What one fault would take tells of what others would: at_risk_power hides at_risk, too. */
 static bool is_same_risk(const char *hidden, const char *metric)
 {
@@ -58,10 +70,9 @@ static size_t find_loss_owner(const char *metric)
 {
     size_t owner = strcspn(metric, ".");
     const char *name = metric + owner + (metric[owner] == '.');
-    size_t bytes = strcspn(name, ".");
-    if (bytes == strlen("acked_lost") && strncmp(name, "acked_lost", bytes) == 0)
-        return owner;
-    return bytes == strlen("lost") && strncmp(name, "lost", bytes) == 0 ? owner : 0;
+    char row[NAME_BYTES];
+    snprintf(row, sizeof row, "%.*s", (int)strcspn(name, "."), name);
+    return word_listed(row, "lost acked_lost unreadable") ? owner : 0;
 }
 
 /* The losses of the world and of a data store include those of any client. */
@@ -93,7 +104,7 @@ bool session_hidden(const struct session *session, const char *metric)
             (!metric[bytes] || strcmp(metric + bytes, ".peak") == 0 ||
              strcmp(metric + bytes, ".since") == 0))
             return true;
-        if (total_of(hidden, metric) || is_same_risk(hidden, metric) ||
+        if (is_summary_figure(metric) || total_of(hidden, metric) || is_same_risk(hidden, metric) ||
             is_same_loss(session, hidden, metric))
             return true;
     }

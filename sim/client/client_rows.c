@@ -8,11 +8,6 @@
 #include "sim/client/crowd.h"
 #include "sim/client/deadlines.h"
 
-static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_acked_lost(world, id));
-}
-
 static bool read_lost(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_compute_client_loss(world, id).lost);
@@ -31,6 +26,11 @@ static bool read_duplicated(struct world *world, uint32_t id, struct value *valu
 static bool read_unreachable(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_unreachable(world, id));
+}
+
+static bool read_unreadable(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_acked_lost(world, id) + ledger_unreachable(world, id));
 }
 
 static bool read_sent(struct world *world, uint32_t id, struct value *value)
@@ -369,14 +369,13 @@ const struct metric client_metrics[] = {
     {"moved", UNIT_COUNT, COUNTED(moved), "Redis Cluster MOVED redirects followed",
      "Redis Cluster의 MOVED 리다이렉트를 따른 횟수", .sense = SENSE_NEUTRAL,
      .needs = {"op!=http|ws|location"}},
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
-     "Acknowledged writes that were lost, including writes made through a server",
-     "성공 응답 후 유실된 쓰기 수(서버를 거친 쓰기 포함)", .sense = SENSE_HARM,
-     .flags = METRIC_DATA_LOSS},
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "The same as `lost`",
+     "`lost`와 같습니다", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
     {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
-     "Acknowledged writes that are lost as of now. Unlike acked_lost, it does not wait for the "
-     "store to restart",
-     "현재까지 성공 응답 후 유실된 쓰기 수. acked_lost와 달리 스토어의 재시작을 기다리지 않고 집계",
+     "Acknowledged writes that are lost as of now, even if the store is still down. It includes "
+     "writes made through a server",
+     "현재까지 성공 응답 후 유실된 쓰기 수. 스토어가 다운된 동안에도 집계하며, 서버를 거친 쓰기도 "
+     "포함합니다",
      .sense = SENSE_HARM},
     {"unacked_kept", UNIT_COUNT, METRIC_GAUGE, 0, read_unacked_kept,
      "Writes that were applied but never acknowledged", "성공 응답을 받지 못했지만 반영된 쓰기 수",
@@ -561,6 +560,10 @@ const struct metric client_metrics[] = {
     {"last_latency_p90", UNIT_DURATION, METRIC_GAUGE, 0, read_last_p90,
      "90th percentile latency in the last second", "최근 1초간 응답 시간 p90",
      .sense = SENSE_NEUTRAL, .flags = METRIC_LATENCY | METRIC_UNSCRAPED},
+    {"unreadable", UNIT_COUNT, METRIC_GAUGE, 0, read_unreadable,
+     "Acknowledged writes that are lost or unreachable, each counted once",
+     "성공 응답 후 유실됐거나 지금은 읽을 수 없는 쓰기 수(중복 없이 집계)", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
     MITIGATION_METRIC_ROWS,
     RESTART_METRIC_ROWS,

@@ -172,8 +172,8 @@ bool write_counter_next_pass(struct write_counter *counter)
 
 /* --- Scanning the members --------------------------------------------------------------------- */
 
-/* Returns how many writes of `acked_lost` the best replica or backup of a crashed database holds.
- * A recovery starts from one of them, so they are not added up. */
+/* Returns how many writes of the recorded loss the best replica or backup of a crashed database
+ * holds. A recovery starts from one of them, so they are not added up. */
 static uint64_t count_recoverable_writes(struct loss_scan *scan)
 {
     const struct world *world = scan->world;

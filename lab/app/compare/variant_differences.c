@@ -98,7 +98,7 @@ static bool read_watched_value(const struct look *snapshot, const char *name, st
     const struct chart *chart = snapshot->charts;
     if (figure) {
         *value = figure->value;
-        return figure->known && !figure->hidden && !figure->counting;
+        return figure->known && !figure->hidden;
     }
     if (!snapshot->chart_count || chart->hidden || strcmp(chart->name, name) != 0)
         return false;

@@ -103,8 +103,6 @@ void figures_add(struct text *to, const struct model *model, const struct figure
         text_add(to, tr(model->language, "shown after your guess", "예측 후 공개"));
     else if (!figure || !figure->known)
         text_add(to, "-");
-    else if (figure->counting)
-        text_add(to, tr(model->language, "counting", "집계 중"));
     else
         figures_add_value(to, model, &figure->value);
 }

@@ -67,7 +67,7 @@ const char *watched_value(struct frame_context *frame, const struct look *snapsh
     if (chart->hidden)
         return UI_HIDDEN;
     if (figure
-            ? !figure->known || figure->counting
+            ? !figure->known
             : !track_at(&track, (uint32_t)(snapshot->now_ns / chart->step_ns) - 1, &track.current))
         return tr(frame->model->language, "no data", "값 없음");
     int64_t number = figure ? figure->value.number : track.current;
@@ -95,7 +95,7 @@ static void draw_watched_sparkline(const struct frame_context *frame, unsigned s
         for (int k = (int)chart->first; k < end; k++)
             series.max = chart->samples[k] > series.max ? chart->samples[k] : series.max;
         const struct figure *figure = look_figure(frame->looks[i], chart->name);
-        if (figure && figure->known && !figure->counting) {
+        if (figure && figure->known) {
             series.max = figure->value.number > series.max ? figure->value.number : series.max;
             current = i == side ? &figure->value.number : current;
         }

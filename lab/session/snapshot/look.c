@@ -63,15 +63,6 @@ static void take_figures(struct look *look, struct world *world, struct part *pa
     }
 }
 
-/* What is lost is said by the store that comes back, and no sooner: until then it is no 0. */
-static void mark_uncounted(struct look *look, const struct part *part)
-{
-    int lost = metric_find(catalog[part->kind], "acked_lost");
-    uint32_t at = part->first_figure + (uint32_t)lost;
-    if (lost >= 0 && at < look->figure_count)
-        look->figures[at].counting = look_number(look, part, "unreachable") > 0;
-}
-
 static enum text_setting classify_text(const char *text, const char *initial)
 {
     if (strcmp(text, initial) == 0)
@@ -247,7 +238,6 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->loss = ledger_compute_store_loss(world, id);
         take_way(world, part);
         take_figures(look, world, part, hidden, user);
-        mark_uncounted(look, part);
         take_settings(look, world, part);
     }
     take_slot_ranges(look, world);

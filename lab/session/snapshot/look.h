@@ -30,9 +30,8 @@
 
 struct figure {
     struct value value;
-    bool known;    /* it has a value */
-    bool hidden;   /* a prediction is open */
-    bool counting; /* it is not known yet: who has to say it does not answer */
+    bool known;  /* it has a value */
+    bool hidden; /* a prediction is open */
 };
 
 struct part {

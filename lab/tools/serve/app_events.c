@@ -103,10 +103,10 @@ static bool report_keys_in_state(struct serve *serve, const struct external_app_
 static void check_lost_keys(struct serve *serve)
 {
     static struct external_app_key keys[CHECKED_KEYS_MAX];
-    uint64_t lost = read_app_metric(serve, "acked_lost");
+    uint64_t lost = ledger_acked_lost(served_world(serve), serve->app);
     uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->app);
     uint64_t now_ns = session_now(serve->session);
-    /* `acked_lost` alone is not enough: an app that rewrites a lost key immediately removes it
+    /* The count alone is not enough: an app that rewrites a lost key immediately removes it
      * from that count. */
     bool has_unreported_fault = fault_ns != 0 && fault_ns >= serve->reported.lost_ns &&
                                 now_ns >= serve->reported.keys_checked_ns + SECOND_NS;
@@ -232,9 +232,10 @@ void app_events_check(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
     if (now_ns < serve->reported.checked_ns)
-        serve->reported = (struct reported){.lost = read_app_metric(serve, "acked_lost"),
-                                            .resets = read_app_metric(serve, "broken"),
-                                            .lost_ns = now_ns};
+        serve->reported =
+            (struct reported){.lost = ledger_acked_lost(served_world(serve), serve->app),
+                              .resets = read_app_metric(serve, "broken"),
+                              .lost_ns = now_ns};
     else if (now_ns < serve->reported.checked_ns + CHECK_INTERVAL_NS)
         return;
     serve->reported.checked_ns = now_ns;

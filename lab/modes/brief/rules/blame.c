@@ -61,7 +61,7 @@ static bool blame_watches(const struct watch *watch, const struct world *world, 
 
 static bool blame_watches_data(const struct watch *watch, const struct world *world)
 {
-    return blame_watches(watch, world, "lost acked_lost unreachable logged_out");
+    return blame_watches(watch, world, "lost acked_lost unreachable unreadable logged_out");
 }
 
 void blame_tally_sample(struct blame_tally *tally, const struct watch *watch, struct world *world,

@@ -287,6 +287,8 @@ static const struct subject {
     const char *metric, *en, *ko, *counter;
 } subjects[] = {
     {"logged_out", "Sessions lost: {0}.", "세션 {0}건이 유실됐습니다.", "건"},
+    {"unreadable", "Writes lost or unreadable: {0}.", "쓰기 {0}건이 유실됐거나 읽을 수 없습니다.",
+     "건"},
     {"unreachable", "Writes lost or unreadable: {0}.", "쓰기 {0}건이 유실됐거나 읽을 수 없습니다.",
      "건"},
     {"acked_lost", "Writes lost: {0}.", "쓰기 {0}건이 유실됐습니다.", "건"},

@@ -32,7 +32,7 @@ static int run_marked(const char *arguments, const char *marked, char position[3
         column = *c == '\n' ? 1 : column + 1;
     }
     fclose(file);
-    return sh("cd $T && $O %s w.lab 2>&1", arguments);
+    return sh("cd $T && $O %s w.lab 2>&1 >/dev/null", arguments);
 }
 
 static void assert_message(const char *arguments, int status, const char *marked,

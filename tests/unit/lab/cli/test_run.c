@@ -361,8 +361,13 @@ static void a_run_that_ends_early_has_its_summary(void **unused)
     char before[sizeof output];
     memcpy(before, output, sizeof output);
     assert_int_equal(sh("printf '" WORLD "run 1s\\nreport ledger\\n' | $O run -"), 0);
-    assert_true(output[0] != 0);
-    assert_string_equal(before, output);
+    /* The file prints its own report during the run, so the summary can only follow it. */
+    static const char summary[] = "Impact on users: none\n";
+    const size_t ledger_bytes = strlen(before) - strlen(summary);
+    assert_true(strlen(before) > strlen(summary));
+    assert_memory_equal(before, summary, strlen(summary));
+    assert_memory_equal(output, before + strlen(summary), ledger_bytes);
+    assert_string_equal(output + ledger_bytes, summary);
 }
 
 /* Nothing is watched: what the file expects, and what became of the requests. */

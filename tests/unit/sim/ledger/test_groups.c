@@ -69,7 +69,7 @@ static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unus
     same(world, "c.acked_lost", 0);
     plain_say(world, "kill y");
     run_and_check_ms(world, 5000); /* The balancer now sends everything to x. */
-    same(world, "c.acked_lost", 0);
+    same(world, "c.acked_lost", y_keys);
     same(world, "c.unreachable", y_keys);
     restart_redis(world, "y");
     same(world, "c.acked_lost", y_keys);
@@ -94,7 +94,7 @@ static void the_server_that_accepts_writes_is_responsible_for_them(void **unused
     same(world, "d.acked_lost", 0);
     plain_say(world, "kill x");
     same(world, "d.unreachable", acked);
-    same(world, "d.acked_lost", 0);
+    same(world, "d.acked_lost", acked);
     plain_say(world, "tell y REPLICAOF NO ONE"); /* y never received these writes. */
     same(world, "d.acked_lost", acked);
     same(world, "d.unreachable", 0);

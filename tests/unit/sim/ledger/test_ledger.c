@@ -28,7 +28,7 @@ static void a_later_write_makes_up_for_a_lost_one(void **unused)
     run_more_ms(world, 50);
     write_some(world, "d", "1", 30, "");
     plain_say(world, "kill cache");
-    same(world, "d.acked_lost", 0);
+    same(world, "d.acked_lost", 30);
     same(world, "d.unreachable", 30);
     same(world, "c.unreachable", 50);
     back_again(world);
@@ -207,7 +207,7 @@ static void ending_without_saving_is_a_loss_in_good_order(void **unused)
     write_some(world, "c", "unique", 10, "");
     plain_say(world, "stop cache");
     run_more_ms(world, 300);
-    same(world, "c.acked_lost", 0);
+    same(world, "c.acked_lost", 10);
     same(world, "c.unreachable", 10);
     back_again(world);
     same(world, "c.acked_lost", 10);

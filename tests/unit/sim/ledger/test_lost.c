@@ -46,7 +46,7 @@ static void redis_loses_the_writes_that_are_not_in_its_files(void **state)
         run_commands(world, cases[i].fault);
         run_more_ms(world, 1);
         assert_loss(world, total - kept, strcmp(cases[i].fault, "pause db") == 0 ? 0 : kept);
-        assert_int_equal(plain_metric(world, "orders.acked_lost"), 0);
+        assert_int_equal(plain_metric(world, "orders.acked_lost"), total - kept);
         run_commands(world, cases[i].recovery);
         plain_try(world, "start db");
         assert_loss_after(world, "", total - kept);
@@ -71,7 +71,7 @@ static void the_report_names_the_causes_before_the_restart(void **state)
     assert_report_row(world, total - saved, POWER_CAUSE);
     assert_report_row(world, saved, DISK_CAUSE);
     assert_report_row(world, 0, "acknowledged, store unavailable");
-    same(world, "orders.acked_lost", 0);
+    same(world, "orders.acked_lost", total);
     same(world, "orders.unreachable", total);
     plain_close(world);
 }
@@ -310,7 +310,7 @@ static void a_dump_on_another_host_keeps_its_writes(void **state)
         run_more_ms(world, 40000);
         plain_say(world, "destroy a");
         assert_loss(world, total - dumped, dumped);
-        same(world, "orders.acked_lost", total);
+        same(world, "orders.unreadable", total);
         plain_say(world, "power-cut c");
         assert_loss(world, total - dumped, dumped);
         /* Once an empty database serves requests, the writes count as lost until they are

@@ -1,8 +1,9 @@
 /*
  * Tests this property on random fault histories: while the only data store is down, `lost` equals
- * the value that `acked_lost` has after its restart. The only exception is a write that
- * `acked_lost` has already counted, such as an evicted key, but that an older snapshot restores.
- * Usage: test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their commands.
+ * its value after the restart. The only exception is a write that
+ * the store has already reported as lost, such as an evicted key, but that an older snapshot
+ * restores. Usage: test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their
+ * commands.
  */
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/loss_fixture.h"

@@ -52,7 +52,7 @@ static void a_kill_loses_what_came_after_the_fork(void **unused)
     int64_t risk = plain_metric(world, "cache.at_risk_kill");
     assert_true(risk > 480 && risk < 520); /* the fork was at 4.0 s */
     plain_say(world, "kill cache");
-    same(world, "c.acked_lost", 0);
+    between(world, "c.acked_lost", risk, risk + 1);
     assert_true(plain_metric(world, "c.unreachable") > 1290);
     plain_say(world, "start cache");
     run_more_ms(world, 500);

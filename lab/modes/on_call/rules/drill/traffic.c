@@ -38,16 +38,6 @@ static int64_t drill_sum_clients(const struct drill *drill, const char *metric)
 
 /* --- Totals and limits ------------------------------------------------------------------------ */
 
-/* Only `lost` includes the writes of a server that never starts again. */
-static int64_t drill_count_lost(const struct drill *drill)
-{
-    const int64_t confirmed = drill_sum_clients(drill, "acked_lost");
-    const int64_t unrecoverable = drill_sum_clients(drill, "lost");
-    if (unrecoverable > confirmed)
-        return unrecoverable;
-    return confirmed;
-}
-
 /* The ledger does not count a write as lost when the learner has replaced its value by hand. */
 static int64_t drill_count_overwritten(const struct drill *drill)
 {
@@ -93,7 +83,7 @@ int64_t drill_get_total(const struct drill *drill, enum drill_total total)
     if (progress->verdict != DRILL_UNTESTED)
         return progress->totals[total];
     if (total == DRILL_LOST)
-        return drill_count_lost(drill) + drill_count_overwritten(drill);
+        return drill_sum_clients(drill, "lost") + drill_count_overwritten(drill);
     if (total == DRILL_DOWNTIME)
         return drill_read_metric(drill, "world", "downtime") + progress->stopped_ns -
                progress->baselines[total];

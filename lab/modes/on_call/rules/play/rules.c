@@ -251,10 +251,10 @@ bool rules_is_secret_metric(const char *metric)
 {
     /* No real process can measure these, such as writes that are lost or at risk. */
     static const char *const secrets[] = {
-        "acked_lost",    "lost",         "unacked_kept",   "unreachable",
-        "at_risk",       "only_copied",  "done_twice",     "out_of_order",
-        "missed",        "stale_reads",  "stale_age",      "stale_keys",
-        "lock_overlaps", "rows_without", "events_without", NULL};
+        "acked_lost",     "lost",        "unacked_kept", "unreachable",   "unreadable",
+        "at_risk",        "only_copied", "done_twice",   "out_of_order",  "missed",
+        "stale_reads",    "stale_age",   "stale_keys",   "lock_overlaps", "rows_without",
+        "events_without", NULL};
     const char *dot = strchr(metric, '.');
     if (strncmp(metric, "world.", 6) == 0 || strncmp(metric, "spof.", 5) == 0)
         return true;

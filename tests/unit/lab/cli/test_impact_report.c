@@ -1,0 +1,102 @@
+/*
+ * The summary in `outage run`, which must be all zeros for every built-in world that is meant to be
+ * healthy. OUTAGE_SECONDS runs those worlds for longer.
+ */
+#include "tests/unit/fixtures/command_line.h"
+
+#include "lab/base/words/words.h"
+
+#define DESTROYED WORLD "at 2s destroy redis-1\\nrun 4s\\n"
+
+static void the_report_opens_with_the_summary(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        sh("printf '" DESTROYED "' | $O run - --set orders.arrival=constant | head -1"), 0);
+    assert_string_equal(output, "Impact on users: 200 lost, 101 failed, does not recover\n");
+
+    assert_int_equal(sh("printf '" WORLD "run 1s' | $O run - --lang ko | head -1"), 0);
+    assert_string_equal(output, "사용자 영향: 없음\n");
+}
+
+static void variants_get_one_table_and_the_rest_on_request(void **state)
+{
+    static const char script[] =
+        WORLD "set orders arrival=constant\\nvariant plain\\n"
+              "variant aof set cache appendonly=yes appendfsync=always\\nat 2s kill cache\\nat 3s "
+              "start cache\\nrun 5s";
+    (void)state;
+    assert_int_equal(sh("printf '%s' | $O run -", script), 0);
+    assert_ptr_equal(
+        strstr(output, "Impact on users  Lost  Failed  Downtime\nplain             200 "), output);
+    assert_non_null(strstr(output, "\naof                 0 "));
+    assert_null(strstr(output, "cache.keys"));
+
+    assert_int_equal(sh("printf '%s' | $O run - --differences", script), 0);
+    assert_non_null(strstr(output, "cache.keys"));
+}
+
+static void quiet_prints_what_was_asked_for(void **state)
+{
+    (void)state;
+    assert_int_equal(sh("printf '" DESTROYED "print orders.acked_lost' | $O run - --quiet "
+                        "--set orders.arrival=constant --print world.acked_lost"),
+                     0);
+    assert_string_equal(output, "orders.acked_lost 200\nworld.acked_lost 200\n");
+}
+
+/* These worlds show an anomaly, an overload or a fault of their own. */
+#define UNHEALTHY_WORLDS                                                                           \
+    "dirty-read gap-lock likes logins lost-update non-repeatable-read overload phantom-read "      \
+    "presence "                                                                                    \
+    "requires-new saga save-kills waiting-room write-skew"
+
+static void assert_world_is_healthy(const char *name)
+{
+    static const char *const fields[] = {"lost", "failed", "logged_out",
+                                         "slow", "wrong",  "downtime_s"};
+    assert_int_equal(sh("$O run worlds/%s.lab --until ${OUTAGE_SECONDS:-13}s --json", name), 0);
+    json_t *run = document(), *variant;
+    size_t index;
+    json_array_foreach(json_object_get(run, "variants"), index, variant)
+    {
+        const json_t *summary = json_object_get(variant, "summary");
+        assert_true(json_is_true(json_object_get(summary, "recovers")));
+        for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+            const json_t *figure = json_object_get(summary, fields[i]);
+            if (!json_is_number(figure) || json_number_value(figure) != 0)
+                fail_msg("%s: %s is %g", name, fields[i], json_number_value(figure));
+        }
+    }
+    json_decref(run);
+}
+
+static void healthy_worlds_have_no_impact(void **state)
+{
+    char *rest = NULL;
+    unsigned count = 0;
+    (void)state;
+    assert_int_equal(sh("ls worlds | sed -n 's/[.]lab$//p'"), 0);
+    char *names = strdup(output);
+    assert_non_null(names);
+
+    for (char *name = strtok_r(names, "\n", &rest); name; name = strtok_r(NULL, "\n", &rest)) {
+        if (word_listed(name, UNHEALTHY_WORLDS))
+            continue;
+        assert_world_is_healthy(name);
+        count++;
+    }
+    assert_true(count >= 15);
+    free(names);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_report_opens_with_the_summary),
+        cmocka_unit_test(variants_get_one_table_and_the_rest_on_request),
+        cmocka_unit_test(quiet_prints_what_was_asked_for),
+        cmocka_unit_test(healthy_worlds_have_no_impact),
+    };
+    return cmocka_run_group_tests(tests, folder_make, folder_remove);
+}
