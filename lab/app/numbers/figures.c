@@ -26,12 +26,6 @@ void figures_add_count(struct text *to, int64_t number)
         text_add_grouped(to, (uint64_t)number);
 }
 
-size_t figures_digits(const char *shown)
-{
-    bool number = shown[0] >= '0' && shown[0] <= '9';
-    return number ? strcspn(shown, " ") : strlen(shown);
-}
-
 void figures_add_beside(struct text *to, const struct model *model, const struct value *value,
                         const struct value *other)
 {

@@ -5,9 +5,6 @@
 #include "lab/app/model/model.h"
 
 void figures_add_count(struct text *to, int64_t number);
-/* Returns the length of a formatted value without its unit, or its full length if it is not a
- * number. */
-size_t figures_digits(const char *shown);
 void figures_add_value(struct text *to, const struct model *model, const struct value *value);
 /* Appends one of two compared values, using the same unit for both. */
 void figures_add_beside(struct text *to, const struct model *model, const struct value *value,

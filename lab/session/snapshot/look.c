@@ -220,7 +220,6 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->dark = kind->is_dark && kind->is_dark(world, id);
         if (component->kind == KIND_CLIENT)
             part->facts = request_facts_of_client(world, id);
-        part->coming = kind->keeps ? next_fault_for_component(world, id) : NEXT_FAULT_NOTHING;
         memcpy(part->name, component->name, sizeof part->name);
         part->kind = component->kind;
         if (part->kind == KIND_MACHINE)

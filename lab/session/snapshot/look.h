@@ -16,7 +16,6 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/ledger/write_totals.h"
-#include "sim/machine/next_fault.h"
 #include "sim/server/jvm/history.h"
 #include "sim/server/server.h"
 #include "sim/sim.h"
@@ -57,7 +56,6 @@ struct part {
     uint64_t stopped_ns;     /* since when it does not run, or is paused */
     bool full;               /* at one of its limits */
     bool dark;               /* a client that gets no answers now */
-    enum next_fault coming;  /* the scheduled fault that takes it next */
     struct ledger_kept kept; /* the writes for which it answers */
     struct ledger_loss loss; /* How many of them are lost as of now, even while it is down. */
     struct store_writes own_writes; /* It is filled only for the first two Redis servers. */
