@@ -1,6 +1,7 @@
 /* Finds what an outgoing call is waiting for. */
 #include "sim/outbound/blocker.h"
 
+#include "sim/net/tcp/tcp_reachability.h"
 #include "sim/outbound/lettuce_state.h"
 #include "sim/pool/blocker.h"
 
@@ -87,4 +88,25 @@ uint32_t calls_find_unreachable_peer(const struct world *world, uint32_t id)
             return cause.component;
     }
     return 0;
+}
+
+enum redis_stall calls_find_redis_stall(const struct world *world, uint32_t id)
+{
+    if (calls_of(world, id)->lettuce == 0)
+        return REDIS_STALL_NONE;
+
+    for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
+        const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, i);
+        if (!endpoint_has_commands(endpoint) || endpoint->last_peer == 0 ||
+            failure_cause_of_peer(world, id, endpoint->last_peer, REASON_NONE).reason !=
+                REASON_NONE)
+            continue;
+
+        if (endpoint->state == ENDPOINT_WAITING && endpoint->buffered.first != 0)
+            return REDIS_STALL_RECONNECT;
+        if (endpoint->state == ENDPOINT_ACTIVE && endpoint->in_flight.first != 0 &&
+            endpoint->connector.socket != 0 && tcp_is_half_open(world, endpoint->connector.socket))
+            return REDIS_STALL_HALF_OPEN;
+    }
+    return REDIS_STALL_NONE;
 }

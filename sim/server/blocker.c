@@ -1,6 +1,7 @@
 /* Finds what a request is waiting for inside a running server. */
 #include "sim/server/blocker.h"
 
+#include "sim/net/tcp/tcp_reachability.h"
 #include "sim/outbound/blocker.h"
 #include "sim/server/server_state.h"
 
@@ -62,4 +63,16 @@ struct failure_cause server_find_blocker(const struct world *world, uint32_t id,
         server->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
         return (struct failure_cause){REASON_CONNECTION_LIMIT, id};
     return (struct failure_cause){0};
+}
+
+uint32_t server_count_dead_websockets(const struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
+    uint32_t count = 0;
+    for (uint32_t i = 1; i <= server->channels.used; i++) {
+        const struct channel *channel = channel_at(world, server, i);
+        count += channel->socket != 0 && (channel->flags & CHANNEL_WS) != 0 &&
+                 tcp_has_lost_opener(world, channel->socket);
+    }
+    return count;
 }

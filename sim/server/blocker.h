@@ -19,5 +19,7 @@ struct failure_cause server_explain_calls(const struct world *world, uint32_t id
 bool server_has_exhausted_bus_pool(const struct world *world, uint32_t id);
 /* Returns why it receives no messages from other servers. The cause is empty if it does. */
 struct failure_cause server_explain_subscription(const struct world *world, uint32_t id);
+/* Counts the WebSockets that it keeps open although their other end is gone. */
+uint32_t server_count_dead_websockets(const struct world *world, uint32_t id);
 
 #endif

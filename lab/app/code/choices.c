@@ -346,7 +346,7 @@ void code_choices_build(struct code_choices *choices, const struct code_subject 
 {
     static const char *const faults[][3] = {
         {"Kill the process (kill -9)", "프로세스 강제 종료 (kill -9)", "kill"},
-        {"Freeze the process for 5 s", "프로세스 5초 일시 정지", "pause for 5s"},
+        {"Freeze the process for 5 s", "프로세스 5초 프리즈", "pause for 5s"},
         {"Delay that request by 200 ms", "그 요청만 200 ms 지연", "sleep 200ms"}};
     struct offer offer = {.choices = choices, .subject = subject, .mode = mode};
     memcpy(&offer.draft, subject->definition,

@@ -2,8 +2,12 @@
 #include "lab/app/view/caption.h"
 
 #include "lab/app/view/explanation.h"
+#include "lab/app/view/load_history.h"
 #include "lab/app/view/status_bar.h"
 #include "lab/session/snapshot/job_name.h"
+#include "lab/session/snapshot/metric_history.h"
+
+#define RECENT_LOSS_NS (60 * SECOND_NS)
 
 #define TR(en, ko)       tr(frame->model->language, en, ko)
 #define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
@@ -19,13 +23,12 @@ const char *caption_name_unit(enum caption_unit unit, int64_t count, enum langua
     return tr(language, names[unit][count == 1], names[unit][2]);
 }
 
-static const struct system_status *status_second_ago(const struct look *snapshot)
+static const struct system_status *status_ago(const struct look *snapshot, uint64_t age_ns)
 {
     static const struct system_status start;
-    uint32_t count =
-        snapshot->now_ns > SECOND_NS
-            ? status_history_until(&snapshot->tracks.status, snapshot->now_ns - SECOND_NS)
-            : 0;
+    if (snapshot->now_ns <= age_ns)
+        return &start;
+    uint32_t count = status_history_until(&snapshot->tracks.status, snapshot->now_ns - age_ns);
     return count ? &snapshot->tracks.status.samples[count - 1] : &start;
 }
 
@@ -45,18 +48,24 @@ static const char *caption_describe_stranded(struct frame_context *frame, int64_
                frame_context_count(frame, count));
 }
 
-static const char *describe_loss(struct frame_context *frame, unsigned side)
+static const char *describe_loss(struct frame_context *frame, unsigned side, bool with_count)
 {
     const struct system_status *status = &frame->looks[side]->status;
+    const enum caption_unit unit =
+        status->lost_unit == STATUS_MESSAGES ? CAPTION_MESSAGES : CAPTION_WRITES;
+    if (!with_count)
+        return fact_text_explain_loss(frame, side, unit);
     if (status->hidden[STATUS_LOST] || !status->values[STATUS_LOST])
         return NULL;
+
     const char *count = frame_context_count(frame, status->values[STATUS_LOST]);
     if (status_is_wrong(status))
         return SAY("Wrong data so far: %s%s.", "지금까지의 정합성 오류: %s%s.", count,
                    status_wrong_suffix(status->lost_unit, status->values[STATUS_LOST], false,
                                        frame->model->language));
-    return fact_text_describe_loss(
-        frame, side, status->lost_unit == STATUS_MESSAGES ? CAPTION_MESSAGES : CAPTION_WRITES);
+    if (status->lost_unit == STATUS_DELIVERIES)
+        return SAY("Missed deliveries so far: %s.", "지금까지 메시지 %s건이 누락됐습니다.", count);
+    return fact_text_describe_loss(frame, side, unit);
 }
 
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
@@ -203,6 +212,35 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
     return line;
 }
 
+/* The publishers' requests succeed whatever becomes of their messages, so the consumers decide. */
+static const char *caption_describe_backlog(struct frame_context *frame,
+                                            const struct look *snapshot)
+{
+    int64_t oldest_ns = 0;
+    bool is_consumed = false;
+    for (const struct part *consumer = snapshot->parts;
+         consumer < snapshot->parts + snapshot->part_count; consumer++) {
+        struct track done;
+        if (consumer->kind != KIND_WORKER)
+            continue;
+        if (!part_is_stopped(consumer))
+            is_consumed |= !track_named(snapshot, consumer, "done+done_twice", &done) ||
+                           !done.known || done.current > 0;
+        if (look_number(snapshot, consumer, "oldest") > oldest_ns)
+            oldest_ns = look_number(snapshot, consumer, "oldest");
+    }
+
+    if (!is_consumed)
+        return TR("Requests succeed, but no message is being processed.",
+                  "요청은 성공하지만 메시지는 하나도 처리되지 않습니다.");
+    if (oldest_ns < (int64_t)SECOND_NS)
+        return TR("Requests succeed, but their messages are piling up.",
+                  "요청은 성공하지만 메시지가 밀려 있습니다.");
+    return SAY("Requests succeed, but messages wait for up to %d s.",
+               "요청은 성공하지만 메시지가 최대 %d초 밀려 있습니다.",
+               (int)(oldest_ns / (int64_t)SECOND_NS));
+}
+
 /* Returns NULL while the last second's successes may be older than a fault. */
 static const char *caption_describe_unaffected(struct frame_context *frame,
                                                const struct look *snapshot)
@@ -222,11 +260,14 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
         return TR("Requests succeed, but their messages do not reach the broker.",
                   "요청은 성공하지만 메시지는 브로커에 도착하지 않습니다.");
     if (is_shown && !status->hidden[STATUS_LOST] && status->response == STATUS_RESPONDING &&
-        status->writes.lost > status_second_ago(snapshot)->writes.lost)
+        status->writes.lost > status_ago(snapshot, SECOND_NS)->writes.lost)
         return TR("Clients see no errors, but data is being lost.",
                   "에러는 없지만 데이터가 유실되고 있습니다.");
     if (is_shown && (uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
         return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
+    if (is_shown && status->response == STATUS_RESPONDING && status->sent &&
+        root_cause_has_any_backlog(snapshot))
+        return caption_describe_backlog(frame, snapshot);
 
     const bool is_chat =
         snapshot->now_ns && !status->sent && look_user(snapshot) && look_user(snapshot)->stays;
@@ -264,6 +305,20 @@ static const char *caption_list_broken(struct frame_context *frame,
     return line;
 }
 
+/* A recent loss takes the place of the second line, unless that line reports a client's trouble. */
+static void caption_add_loss(struct system_caption *caption, struct frame_context *frame,
+                             const struct look *snapshot, int columns, const char *loss)
+{
+    if (!loss || ui_width(loss) > columns || caption_append(frame, &caption->detail, columns, loss))
+        return;
+
+    const bool is_recent = snapshot->status.values[STATUS_LOST] >
+                           status_ago(snapshot, RECENT_LOSS_NS)->values[STATUS_LOST];
+    if (caption_append(frame, &caption->headline, columns, caption->detail) ||
+        (is_recent && !caption_find_affected_client(snapshot)))
+        caption->detail = loss;
+}
+
 /* The first line says what is broken, starting with the cause, and the second what that costs. */
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss)
@@ -273,6 +328,12 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
     const char *effect = "";
     if (client) {
         effect = caption_list_affected(frame, snapshot, columns);
+        const int64_t wasted = load_history_count_wasted_work(snapshot);
+        if (wasted)
+            caption_append(frame, &effect, columns,
+                           SAY("%s requests/s finish after their timeout.",
+                               "초당 %s건은 타임아웃된 뒤에 처리됩니다.",
+                               frame_context_count(frame, wasted)));
     } else {
         caption_append(frame, &effect, columns, caption_describe_unaffected(frame, snapshot));
         client = caption_find_slow_client(snapshot);
@@ -280,10 +341,14 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
 
     const struct explanation explanation = explanation_make(frame, side, client);
     const char *broken = caption_list_broken(frame, &explanation, columns);
+    if (client && root_cause_has_any_backlog(snapshot))
+        caption_append(
+            frame, &broken, columns,
+            TR("Messages are waiting to be processed.", "처리되지 않은 메시지가 밀려 있습니다."));
+
     struct system_caption caption = {broken, effect};
     if (!*broken)
         caption = (struct system_caption){effect, ""};
-    if (with_loss)
-        caption_append(frame, &caption.detail, columns, describe_loss(frame, side));
+    caption_add_loss(&caption, frame, snapshot, columns, describe_loss(frame, side, with_loss));
     return caption;
 }

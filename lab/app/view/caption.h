@@ -8,7 +8,8 @@
 #include "lab/app/view/frame_context.h"
 
 /* Each string fits on one line of `columns`, may carry styles (lab/tui/ui/text.h), is never
- * NULL, and is valid as long as the frame is. `with_loss` adds the total of lost data. */
+ * NULL, and is valid as long as the frame is. The caption says why data was lost, and
+ * `with_loss` adds how much. */
 struct system_caption {
     const char *headline, *detail;
 };

@@ -102,7 +102,7 @@ static struct described_cause explanation_add_roots(struct explanation *explanat
 
 static void explanation_add_consequence(struct explanation *explanation,
                                         struct frame_context *frame, unsigned side,
-                                        struct described_cause recorded)
+                                        struct described_cause recorded, bool has_root)
 {
     const char *format = explanation_consequences[recorded.reason].in[frame->model->language];
     if (!recorded.sentence || !root_cause_is_downstream(recorded.reason))
@@ -114,6 +114,8 @@ static void explanation_add_consequence(struct explanation *explanation,
                                 recorded.reason == REASON_CLOSED ||
                                 (frame->exploring && recorded.reason == REASON_POOL &&
                                  part_is_user(recorded.component));
+    } else if (!has_root && recorded.reason == REASON_POOL && part_is_user(recorded.component)) {
+        explanation_add(explanation, recorded.sentence);
     } else if (format && !part_is_user(recorded.component)) {
         const struct root_cause consequence = {recorded.component, .reason = recorded.reason};
         const char *name = explanation_name_owner(frame, side, consequence);
@@ -151,6 +153,23 @@ static const char *explanation_describe_load(struct frame_context *frame, unsign
     return load_history_describe_traffic(frame, side);
 }
 
+/* A server that hangs keeps each connection that reaches it, until none is left for its peers. */
+static const char *explanation_describe_tied_connections(struct frame_context *frame, unsigned side,
+                                                         const struct part *client,
+                                                         const struct part *culprit)
+{
+    if (frame->exploring || culprit->kind != KIND_SERVER ||
+        !(client->impairments.present & IMPAIRMENT_BIT(IMPAIRMENT_CLIENT_CONNECTIONS)))
+        return NULL;
+
+    const struct look *snapshot = frame->looks[side];
+    const struct part *balancer = look_part_id(snapshot, client->to);
+    if (!balancer || look_number(snapshot, balancer, "backends_up") < 2)
+        return NULL;
+    return tr(frame->model->language, "Requests to it tie up all of the client's connections.",
+              "그 결과 클라이언트의 커넥션이 고갈됐습니다.");
+}
+
 /* With two causes, it is not known which of them has led to the recorded one. */
 static bool explanation_has_single_cause(const struct root_causes *roots)
 {
@@ -183,15 +202,18 @@ static struct described_cause explanation_add_causes(struct explanation *explana
         explanation_add(explanation, explanation_describe_load(frame, side, client));
 
     const struct described_cause culprit = explanation_add_roots(explanation, frame, side, &roots);
-    if (client && culprit.component)
+    if (client && culprit.component) {
         explanation_add(explanation, explanation_describe_missed_failover(frame, side, client,
                                                                           culprit.component));
+        explanation_add(explanation, explanation_describe_tied_connections(frame, side, client,
+                                                                           culprit.component));
+    }
 
     /* The traffic may keep the symptom alive once the fault is repaired. */
     const char *traffic = is_fault ? load_history_describe_traffic(frame, side) : NULL;
     explanation_add(explanation, traffic);
     if (!traffic && explanation_has_single_cause(&roots))
-        explanation_add_consequence(explanation, frame, side, recorded);
+        explanation_add_consequence(explanation, frame, side, recorded, roots.count != 0);
     return culprit;
 }
 

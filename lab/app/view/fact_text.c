@@ -165,6 +165,19 @@ static const struct words fact_loss_phrases[LOST_CAUSES] = {
     [LOST_RESTORE] = {{"in a restore from a backup", "백업 복원으로"}},
     [LOST_REJECTED] = {{"after failing in the consumer", "컨슈머의 처리 실패로"}}};
 
+static const struct words fact_loss_reasons[LOSS_REASONS] = {
+    [LOSS_NO_PERSISTENCE] = {{"because persistence was off", "영속화가 꺼져 있어"}},
+    [LOSS_NO_SNAPSHOT] = {{"because no RDB snapshot existed yet", "RDB 스냅샷이 아직 없어"}},
+    [LOSS_OLD_SNAPSHOT] = {{"because the last RDB snapshot was older", "마지막 RDB 스냅샷 이후의"}},
+    [LOSS_UNSYNCED_AOF] = {{"because the AOF was not fsynced yet", "AOF에 fsync되기 전의"}},
+    [LOSS_UNSYNCED_COMMITS] = {{"because commits did not wait for fsync",
+                                "커밋이 fsync를 기다리지 않아"}},
+    [LOSS_ASYNC_REPLICATION] = {{"because replication is asynchronous", "복제가 비동기여서"}},
+    [LOSS_TRANSIENT_QUEUE] = {{"because the queue was not durable", "큐가 durable이 아니어서"}},
+    [LOSS_TRANSIENT_MESSAGES] = {{"because they were not persistent",
+                                  "persistent로 발행하지 않은"}},
+    [LOSS_NO_CONFIRMS] = {{"because publisher confirms were off", "publisher confirm이 없어"}}};
+
 /* A destroyed host first loses its power, and the ledger records that as the cause. */
 static const char *fact_text_phrase_loss(const struct frame_context *frame, unsigned side,
                                          enum ledger_cause cause)
@@ -173,6 +186,11 @@ static const char *fact_text_phrase_loss(const struct frame_context *frame, unsi
         if (frame->events[i].what == TRACE_DESTROYED &&
             frame_context_has_event(frame, side, &frame->events[i]))
             return tr(frame->model->language, "in a host failure", "호스트 장애로");
+
+    /* An experiment's own headline gives the reason. */
+    const enum loss_reason reason = frame->looks[side]->status.loss_reason;
+    if (reason != LOSS_UNEXPLAINED && !frame->exploring)
+        return fact_loss_reasons[reason].in[frame->model->language];
     return fact_loss_phrases[cause].in[frame->model->language];
 }
 
@@ -253,6 +271,21 @@ const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
                   fact_text_phrase_loss(frame, side, cause),
                   GROUPED(writes->losses[cause].count - earlier));
     return frame_context_print(frame, "%s", sentence);
+}
+
+const char *fact_text_explain_loss(struct frame_context *frame, unsigned side,
+                                   enum caption_unit unit)
+{
+    const struct system_status *status = &frame->looks[side]->status;
+    const enum ledger_cause cause = fact_text_find_latest_loss(frame->looks[side]);
+    if (status->hidden[STATUS_LOST] || cause == LOST_CAUSES)
+        return NULL;
+
+    const char *format =
+        tr(frame->model->language, "Writes were lost %s.", "%s 쓰기가 유실됐습니다.");
+    if (unit == CAPTION_MESSAGES)
+        format = tr(frame->model->language, "Messages were lost %s.", "%s 메시지가 유실됐습니다.");
+    return frame_context_print(frame, format, fact_text_phrase_loss(frame, side, cause));
 }
 
 const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,

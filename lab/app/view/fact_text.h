@@ -25,6 +25,9 @@ struct described_cause fact_text_choose_cause(struct frame_context *frame, unsig
  * lost. */
 const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
                                     enum caption_unit unit);
+/* The same without a count, for a screen that states the count elsewhere. */
+const char *fact_text_explain_loss(struct frame_context *frame, unsigned side,
+                                   enum caption_unit unit);
 /* Returns NULL if no write is at risk. */
 const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,
                                     enum caption_unit unit);

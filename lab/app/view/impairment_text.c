@@ -1,8 +1,6 @@
 /* Words and lists what hinders the running processes. See problems.h. */
 #include "lab/app/view/problems.h"
 
-#include "lab/session/snapshot/root_cause.h"
-
 /* The Korean particles suit any name. */
 static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
     [IMPAIRMENT_DISK_FAILED] = {{"%s's disk has failed.", "%s의 디스크가 고장 났습니다."}},
@@ -23,8 +21,6 @@ static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
     [IMPAIRMENT_DUMP] = {{"A backup holds a lock in %s.", "%s에서 백업이 락을 잡고 있습니다."}},
     [IMPAIRMENT_WAITING_ALTER] = {{"Queries to %s queue behind a waiting ALTER TABLE.",
                                    "%s의 쿼리가 대기 중인 ALTER TABLE 뒤에 쌓입니다."}},
-    [IMPAIRMENT_ABANDONED_REQUESTS] = {{"%s is still working through requests that have timed out.",
-                                        "%s에서 이미 타임아웃된 요청을 뒤늦게 처리하고 있습니다."}},
     [IMPAIRMENT_CONNECTION_LIMIT] = {{"%s has reached its connection limit.",
                                       "%s의 커넥션 수가 한도에 도달했습니다."}},
     [IMPAIRMENT_STALLED_LOG] = {{"%s's commits wait for its next retry of the disk.",
@@ -33,6 +29,13 @@ static const struct words impairment_formats[IMPAIRMENT_COUNT] = {
     [IMPAIRMENT_SLOW_LINK] = {{"The network to %s is slow.", "%s 쪽 네트워크가 느립니다."}},
     [IMPAIRMENT_DEAD_CONNECTIONS] = {{"%s waits on dead database connections.",
                                       "%s에서 이미 끊긴 DB 커넥션의 응답을 기다립니다."}},
+    [IMPAIRMENT_DEAD_REDIS_CONNECTION] =
+        {{"%s waits on a dead Redis connection while TCP retries back off.",
+          "%s에서 Redis 커넥션이 끊긴 줄 모르고 TCP 재전송을 기다립니다."}},
+    [IMPAIRMENT_RECONNECT_DELAY] = {{"%s waits for Lettuce's next attempt to reconnect to Redis.",
+                                     "%s에서 Lettuce의 다음 Redis 재접속 시도를 기다립니다."}},
+    [IMPAIRMENT_CLIENT_CONNECTIONS] = {{"%s has too few connections.",
+                                        "%s의 커넥션이 부족합니다."}},
     [IMPAIRMENT_INJECTED_ERRORS] = {{"%s returns errors.", "%s에서 에러를 반환합니다."}},
     [IMPAIRMENT_INJECTED_DELAYS] = {{"%s delays its responses.", "%s에서 응답을 지연시킵니다."}},
     [IMPAIRMENT_DEADLOCKS] = {{"%s's transactions deadlock.",
@@ -64,32 +67,59 @@ const char *problems_describe_impairment(struct frame_context *frame, const char
     return problems_capitalize(frame, frame_context_print(frame, format, name));
 }
 
-/* RabbitMQ gives no other consumer the messages that it has delivered, until it notices the loss.
- */
-static void problems_add_backlog(struct problems *problems, struct frame_context *frame,
-                                 unsigned side)
+/* RabbitMQ and a chat server both keep what belonged to a peer until they notice its loss. */
+static void problems_add_leftovers(struct problems *problems, struct frame_context *frame,
+                                   unsigned side)
 {
     const struct look *snapshot = frame->looks[side];
     const enum language language = frame->model->language;
-    int64_t stuck = 0;
-    bool has_backlog = false, has_long_queue = false;
-    for (const struct part *process = snapshot->parts;
-         process < snapshot->parts + snapshot->part_count; process++) {
-        stuck += process->impairments.stuck_messages;
-        has_backlog |= root_cause_has_backlog(snapshot, process);
-        has_long_queue |=
-            process->kind == KIND_RABBITMQ && look_number(snapshot, process, "ready") >
-                                                  ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered;
+    int64_t stuck = 0, dead = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        stuck += snapshot->parts[i].impairments.stuck_messages;
+        dead += snapshot->parts[i].impairments.dead_websockets;
     }
 
-    if (has_long_queue || (has_backlog && stuck <= 1))
-        problems_add(problems, tr(language, "Messages are waiting to be processed.",
-                                  "처리되지 않은 메시지가 밀려 있습니다."));
     if (stuck > 1)
         problems_add(problems, frame_context_print(frame,
                                                    tr(language, "%s unacked messages are stuck.",
                                                       "메시지 %s건이 ack 없이 묶여 있습니다."),
                                                    frame_context_count(frame, stuck)));
+    if (dead > 1 && !snapshot->status.requests.stranded)
+        problems_add(problems,
+                     frame_context_print(frame,
+                                         tr(language,
+                                            "%s dead WebSockets are still open on the server side.",
+                                            "끊긴 웹소켓 %s개가 서버에 그대로 남아 있습니다."),
+                                         frame_context_count(frame, dead)));
+}
+
+/* Says why a balancer still sends work to a stopped server, or for how long it did. */
+static const char *problems_describe_rotation(struct frame_context *frame, unsigned side,
+                                              const struct backend_view *backend)
+{
+    const struct look *snapshot = frame->looks[side];
+    const enum language language = frame->model->language;
+    const struct part *balancer = look_part_id(snapshot, backend->balancer);
+    const struct part *server = look_part_id(snapshot, backend->server);
+    if (!balancer || !server || balancer->hides || server->hides || server->awaited ||
+        part_is_stopped(balancer) || !part_is_stopped(server) ||
+        look_number(snapshot, balancer, "backends_up") - backend->up < 1)
+        return NULL;
+
+    const char *name = problems_name_component(frame, side, server);
+    const bool has_checks = look_setting(snapshot, balancer, "check");
+    if (!has_checks && backend->up)
+        return frame_context_print(frame,
+                                   tr(language, "Without health checks, %s stays in rotation.",
+                                      "헬스 체크가 없어 %s도 분배 대상입니다."),
+                                   name);
+    if (has_checks && !backend->up && backend->changed_ns > server->stopped_ns + SECOND_NS)
+        return frame_context_print(
+            frame,
+            tr(language, "Health checks removed %s only after %d s.",
+               "%s의 장애 감지에 %d초가 걸렸습니다."),
+            name, (int)((backend->changed_ns - server->stopped_ns + SECOND_NS / 2) / SECOND_NS));
+    return NULL;
 }
 
 /* A fault of a host is stated once, for the process that matters most: one that it harms, or else
@@ -132,13 +162,20 @@ void problems_add_impairments(struct problems *problems, struct frame_context *f
 {
     const struct look *snapshot = frame->looks[side];
     if (!frame->exploring)
-        problems_add_backlog(problems, frame, side);
+        problems_add_leftovers(problems, frame, side);
 
     /* A wait or a saturated resource is no problem until it is the cause of a symptom. */
     for (enum impairment impairment = 0; !impairment_is_saturation(impairment); impairment++) {
-        if (impairment == IMPAIRMENT_STANDBY_WAIT || impairment == IMPAIRMENT_ABANDONED_REQUESTS)
+        if (impairment == IMPAIRMENT_STANDBY_WAIT || impairment_is_redis_stall(impairment))
             continue;
         for (uint32_t i = 0; i < snapshot->part_count; i++)
             problems_add_impairment(problems, frame, side, &snapshot->parts[i], impairment);
+    }
+
+    for (uint32_t i = 0; !frame->exploring && i < snapshot->waits.backend_count; i++) {
+        const char *sentence =
+            problems_describe_rotation(frame, side, &snapshot->waits.backends[i]);
+        if (sentence)
+            problems_add(problems, sentence);
     }
 }

@@ -1,7 +1,6 @@
 /* Compares the present with the earlier samples of the run. See load_history.h. */
 #include "lab/app/view/load_history.h"
 
-#include "lab/app/view/problems.h"
 #include "lab/app/view/status_bar.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/session/snapshot/root_cause.h"
@@ -47,8 +46,7 @@ static struct healthy_period load_history_find_healthy_period(const struct look 
 
 static bool load_history_has_active_fault(const struct look *snapshot)
 {
-    const uint32_t faults =
-        (IMPAIRMENT_BIT(IMPAIRMENT_GC) - 1) & ~IMPAIRMENT_BIT(IMPAIRMENT_ABANDONED_REQUESTS);
+    const uint64_t faults = IMPAIRMENT_BIT(IMPAIRMENT_GC) - 1;
     for (const struct part *process = snapshot->parts;
          process < snapshot->parts + snapshot->part_count; process++) {
         const bool is_stopped =
@@ -82,16 +80,31 @@ static bool load_history_exceeds_load(int64_t offered, struct healthy_period hea
     return 4 * offered > 5 * healthy.offered + 40;
 }
 
-/* Returns NULL if no server spends most of its work on clients that have given up. */
-static const char *load_history_describe_wasted_work(struct frame_context *frame, unsigned side)
+static bool load_history_is_behind_server(const struct look *snapshot, const struct part *server)
 {
-    const struct look *snapshot = frame->looks[side];
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct part *caller = look_part_id(snapshot, snapshot->calls[i].from);
+        if (snapshot->calls[i].to == server->id && caller && caller->kind == KIND_SERVER)
+            return true;
+    }
+    return false;
+}
+
+int64_t load_history_count_wasted_work(const struct look *snapshot)
+{
+    int64_t rate = 0;
     for (const struct part *server = snapshot->parts;
-         server < snapshot->parts + snapshot->part_count; server++)
-        if (server->impairments.present & IMPAIRMENT_BIT(IMPAIRMENT_ABANDONED_REQUESTS))
-            return problems_describe_impairment(frame, problems_name_component(frame, side, server),
-                                                IMPAIRMENT_ABANDONED_REQUESTS);
-    return NULL;
+         server < snapshot->parts + snapshot->part_count; server++) {
+        struct track wasted;
+        if (server->kind == KIND_SERVER && !load_history_is_behind_server(snapshot, server) &&
+            track_named(snapshot, server, "useless", &wasted) && wasted.known)
+            rate += wasted.current;
+    }
+
+    if (rate <= 1 || 20 * rate < snapshot->status.offered ||
+        rate < snapshot->status.values[STATUS_THROUGHPUT])
+        return 0;
+    return rate;
 }
 
 const char *load_history_describe_aftermath(struct frame_context *frame, unsigned side)
@@ -109,9 +122,9 @@ const char *load_history_describe_aftermath(struct frame_context *frame, unsigne
     if (!was_peak && !load_history_began_with_fault(frame, side, onset->now_ns))
         return NULL;
 
-    const char *wasted_work = load_history_describe_wasted_work(frame, side);
-    if (wasted_work)
-        return wasted_work;
+    if (load_history_count_wasted_work(snapshot))
+        return tr(frame->model->language, "Requests that have timed out still fill the queue.",
+                  "이미 타임아웃된 요청이 대기열을 채우고 있습니다.");
     if (was_peak)
         return tr(frame->model->language, "The system has not yet recovered from the traffic peak.",
                   "트래픽 급증의 여파에서 아직 회복하지 못했습니다.");

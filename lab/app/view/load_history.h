@@ -11,5 +11,8 @@ const char *load_history_describe_backlog(struct frame_context *frame, unsigned 
 /* Returns NULL unless the traffic is two thirds above that of the run's first seconds. It does so
  * in an experiment too, whose own controls show its traffic. */
 const char *load_history_describe_traffic(struct frame_context *frame, unsigned side);
+/* Returns the requests that the servers finished in the last second after their callers had gone.
+ * It returns 0 unless they are most of the servers' work. */
+int64_t load_history_count_wasted_work(const struct look *snapshot);
 
 #endif

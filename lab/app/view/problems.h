@@ -41,7 +41,7 @@ const char *problems_capitalize(struct frame_context *frame, const char *sentenc
 
 /* Adds the sentence unless it is listed already, or the list is full. */
 void problems_add(struct problems *problems, const char *sentence);
-/* Adds the consumers' backlog, and the faults of running processes and of their hosts. */
+/* Adds the faults of running processes and of their hosts, and what stopped ones leave behind. */
 void problems_add_impairments(struct problems *problems, struct frame_context *frame,
                               unsigned side);
 

@@ -5,6 +5,7 @@
 
 #include "lab/app/view/fact_text.h"
 #include "lab/session/snapshot/job_name.h"
+#include "lab/session/snapshot/root_cause.h"
 #include "sim/net/sql.h"
 
 struct scene {
@@ -217,14 +218,17 @@ static bool detects_dead_broker(const struct look *snapshot, const struct part *
            look_setting(snapshot, look_broker(snapshot, server, KIND_RABBITMQ), "heartbeat");
 }
 
-/* More threads help only if they would not wait for another resource. */
+/* More threads help only if the caption finds no other cause behind the busy ones. */
 static bool needs_more_threads(const struct look *snapshot, const struct part *server)
 {
+    const struct root_causes roots =
+        root_causes_of_client(snapshot, caption_find_affected_client(snapshot),
+                              (struct failure_cause){REASON_THREADS, server->id});
     const struct part *host = look_part_id(snapshot, server->machine);
-    return server->max_threads &&
+    return server->max_threads && roots.list[0].reason == REASON_THREADS &&
            look_number(snapshot, server, "threads_busy") >= server->max_threads &&
-           !look_number(snapshot, server, "pool_pending") && !server->impairments.awaited_peer &&
-           !server->impairments.harmful && host && host->percent[RESOURCE_CPU] < 90;
+           !look_number(snapshot, server, "pool_pending") && host &&
+           host->percent[RESOURCE_CPU] < 90;
 }
 
 static struct suggestion suggest_for_cause(const struct scene *scene, const struct part *server)

@@ -77,9 +77,9 @@ static const char *describe_downtime(const struct world *world, uint32_t id, enu
         return NULL;
     if (!component->up)
         return tr(language, "%s is down at the end of the run\n", "%s: 실행 종료 시점에 다운\n");
-    return component->paused ? tr(language, "%s is paused at the end of the run\n",
-                                  "%s: 실행 종료 시점에 일시 정지\n")
-                             : NULL;
+    return component->paused
+               ? tr(language, "%s is paused at the end of the run\n", "%s: 실행 종료 시점에 멈춤\n")
+               : NULL;
 }
 
 void report_component_failures(struct world *world, struct text *text, enum language language)

@@ -94,7 +94,7 @@ static void head_say(const struct session *session, struct text *text, const str
         text_printf(text, "  on %s", component_at(world, table_host(world, id))->name);
     if (kind->process || part->machine == id)
         text_printf(text, "  %s",
-                    part->paused ? tr(language, "paused", "일시 정지")
+                    part->paused ? tr(language, "paused", "멈춤")
                     : part->up   ? tr(language, "up", "실행 중")
                                  : tr(language, "down", "다운"));
     text_add_char(text, '\n');

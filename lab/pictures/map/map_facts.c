@@ -410,9 +410,9 @@ static void add_stopped_facts(const struct map_box *box)
         if (!from || from->kind != KIND_BALANCER || !from->up || from->hides)
             continue;
         map_add_line(box, STYLE_MUTED, NULL,
-                     call->used ? tr(box->language, "still in rotation", "요청 계속 유입 중")
+                     call->used ? tr(box->language, "still in rotation", "아직 분배 대상")
                                 : tr(box->language, "out of rotation", "분배에서 제외됨"),
-                     call->used ? tr(box->language, "in rotation", "트래픽 유입")
+                     call->used ? tr(box->language, "in rotation", "분배 대상")
                                 : tr(box->language, "removed", "제외됨"));
         return;
     }

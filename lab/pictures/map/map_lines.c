@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/session/snapshot/metric_history.h"
+#include "lab/session/snapshot/root_cause.h"
 #include "sim/net/sql.h"
 
 /* --- Lines ------------------------------------------------------------------------------------ */
@@ -286,6 +287,15 @@ static bool is_stalled_worker(const struct map_box *box)
            done.current == 0;
 }
 
+static bool has_long_queue(const struct look *snapshot)
+{
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == KIND_RABBITMQ &&
+            look_number(snapshot, &snapshot->parts[i], "ready") > ROOT_CAUSE_MIN_BACKLOG)
+            return true;
+    return false;
+}
+
 /* Whether the sandbox leaves the fact to its status bar, another box or the inspector. */
 static bool is_left_out(const struct map_box *box, const struct fact_definition *fact)
 {
@@ -306,6 +316,10 @@ static bool is_left_out(const struct map_box *box, const struct fact_definition 
         return map_count_clients(box->snapshot) == 1;
     if (fact->kind == KIND_SERVER && fact->metric[0] == '/')
         return look_setting(box->snapshot, box->component, "websocket") != 0;
+    /* A consumer's backlog includes the queue, which the broker's box shows. */
+    if (fact->kind == KIND_WORKER && strcmp(fact->metric, "lag") == 0)
+        return look_broker(box->snapshot, box->component, KIND_RABBITMQ) &&
+               has_long_queue(box->snapshot);
     if (fact->kind == KIND_STORE && strcmp(fact->metric, "keys") == 0)
         return map_find_primary(box) != NULL;
     for (size_t i = 0; i < sizeof duplicates / sizeof *duplicates; i++)

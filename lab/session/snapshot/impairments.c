@@ -2,6 +2,7 @@
 #include "lab/session/snapshot/impairments.h"
 
 #include "lab/session/snapshot/look.h"
+#include "sim/client/client.h"
 #include "sim/engine/minmax.h"
 #include "sim/machine/inside.h"
 #include "sim/net/sql.h"
@@ -9,6 +10,7 @@
 #include "sim/outbound/blocker.h"
 #include "sim/pool/blocker.h"
 #include "sim/rabbitmq/broker.h"
+#include "sim/server/blocker.h"
 #include "sim/server/http/admission.h"
 #include "sim/sql/blocker.h"
 #include "sim/worker/queue_view.h"
@@ -101,7 +103,7 @@ static void impairments_take_disk(const struct look *snapshot, const struct worl
                         sql_count_waits(world, process->id).is_stalled,
                     true);
 
-    const uint32_t faults = IMPAIRMENT_DISK_FAULTS | IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION);
+    const uint64_t faults = IMPAIRMENT_DISK_FAULTS | IMPAIRMENT_BIT(IMPAIRMENT_DISK_CONTENTION);
     if (process->kind != KIND_RABBITMQ && !look_number(snapshot, process, "commits"))
         return;
     process->impairments.suspected |= process->impairments.present & faults;
@@ -170,15 +172,37 @@ static bool impairments_take_database(const struct look *snapshot, const struct 
 static void impairments_take_server(const struct look *snapshot, const struct world *world,
                                     struct part *server)
 {
-    struct queue_view queue;
-    queue_view_compute(world, server->id, &queue);
-    impairments_add(server, IMPAIRMENT_ABANDONED_REQUESTS,
-                    2 * (int64_t)queue.queued_abandoned > look_number(snapshot, server, "queued"),
-                    false);
+    /* The count visits every connection, so it waits until some user has lost one. */
+    if (look_user(snapshot) && look_number(snapshot, look_user(snapshot), "disconnects"))
+        server->impairments.dead_websockets = server_count_dead_websockets(world, server->id);
 
     const struct spoiled *injected = injected_faults_of(world, server->id);
     impairments_add(server, IMPAIRMENT_INJECTED_ERRORS, injected->fail_share != 0, true);
     impairments_add(server, IMPAIRMENT_INJECTED_DELAYS, injected->slow_share != 0, true);
+}
+
+/* By Little's law, the load needs its rate times its latency in concurrent requests. */
+static void impairments_take_client(const struct look *snapshot, const struct world *world,
+                                    struct part *process)
+{
+    const struct client *client = client_of(world, process->id);
+    const struct target *target = &client->first;
+    if (target->place_count == 0 || target->waiting_count <= target->place_count)
+        return;
+
+    impairments_add(process, IMPAIRMENT_CLIENT_CONNECTIONS, true, false);
+    const uint64_t rate = (uint64_t)look_number(snapshot, process, "due");
+    if (client->latency.count != 0 &&
+        rate * client->latency.minimum / SECOND_NS >= client->in_flight - target->waiting_count)
+        process->impairments.suspected |= IMPAIRMENT_BIT(IMPAIRMENT_CLIENT_CONNECTIONS);
+}
+
+static void impairments_take_calls(const struct world *world, struct part *caller)
+{
+    const enum redis_stall stall = calls_find_redis_stall(world, caller->id);
+    impairments_add(caller, IMPAIRMENT_DEAD_REDIS_CONNECTION, stall == REDIS_STALL_HALF_OPEN, true);
+    impairments_add(caller, IMPAIRMENT_RECONNECT_DELAY, stall == REDIS_STALL_RECONNECT, true);
+    caller->impairments.awaited_peer = calls_find_unreachable_peer(world, caller->id);
 }
 
 static void impairments_take_broker(const struct world *world, struct part *broker)
@@ -273,7 +297,9 @@ static void impairments_take_process(const struct look *snapshot, const struct w
     impairments_add(process, IMPAIRMENT_NETWORK,
                     host->percent[RESOURCE_NETWORK] >= SATURATED_PERCENT, true);
     if (process->kind == KIND_SERVER || process->kind == KIND_WORKER)
-        process->impairments.awaited_peer = calls_find_unreachable_peer(world, process->id);
+        impairments_take_calls(world, process);
+    if (process->kind == KIND_CLIENT)
+        impairments_take_client(snapshot, world, process);
     if (process->kind == KIND_SERVER || process->kind == KIND_WORKER ||
         process->kind == KIND_CLIENT)
         impairments_add(process, IMPAIRMENT_DEAD_CONNECTIONS,

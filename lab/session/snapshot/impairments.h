@@ -25,6 +25,8 @@ enum impairment {
     IMPAIRMENT_DUMP,
     IMPAIRMENT_WAITING_ALTER,
     IMPAIRMENT_DEAD_CONNECTIONS,
+    IMPAIRMENT_DEAD_REDIS_CONNECTION,
+    IMPAIRMENT_RECONNECT_DELAY,
     IMPAIRMENT_INJECTED_ERRORS,
     IMPAIRMENT_INJECTED_DELAYS,
     /* These three explain most of a server's errors so far, and are never `present`. */
@@ -32,7 +34,6 @@ enum impairment {
     IMPAIRMENT_POOL_TIMEOUTS,
     IMPAIRMENT_UNKNOWN_SESSIONS,
     IMPAIRMENT_STANDBY_WAIT,
-    IMPAIRMENT_ABANDONED_REQUESTS, /* Any long queue leads to this, so it is never `harmful`. */
     IMPAIRMENT_CONNECTION_LIMIT,
     IMPAIRMENT_CPU_CONTENTION,
     IMPAIRMENT_DISK_CONTENTION,
@@ -45,20 +46,25 @@ enum impairment {
     IMPAIRMENT_NETWORK,
     IMPAIRMENT_DISK_IO,
     IMPAIRMENT_ROW_LOCKS,
+    /* It is `present` while requests queue inside a client, as they do behind any slow server. It
+     * is `suspected` if the connections could not carry the load even at the best latency so far.
+     */
+    IMPAIRMENT_CLIENT_CONNECTIONS,
     IMPAIRMENT_COUNT
 };
 
-#define IMPAIRMENT_BIT(impairment) (UINT32_C(1) << (impairment))
+#define IMPAIRMENT_BIT(impairment) (UINT64_C(1) << (impairment))
 
 #define IMPAIRMENT_DISK_FAULTS                                                                     \
     (IMPAIRMENT_BIT(IMPAIRMENT_DISK_FAILED) | IMPAIRMENT_BIT(IMPAIRMENT_DISK_FULL))
 
 struct impairments {
-    uint32_t present, harmful; /* Sets of IMPAIRMENT_BIT. `harmful` is a subset of `present`. */
-    uint32_t suspected; /* These slow its work, and explain a symptom if nothing else does. */
+    uint64_t present, harmful; /* Sets of IMPAIRMENT_BIT. `harmful` is a subset of `present`. */
+    uint64_t suspected; /* These slow its work, and explain a symptom if nothing else does. */
     /* The messages that RabbitMQ has delivered to a consumer that can no longer acknowledge them.
      */
     uint32_t stuck_messages;
+    uint32_t dead_websockets;   /* A server keeps them open although their other end is gone. */
     bool blocks_only_consumers; /* All the writes that wait in this database are consumers'. */
     uint32_t awaited_peer;      /* A process that is down or cut off, and for which a call waits. */
 };
@@ -72,6 +78,12 @@ static inline bool impairment_is_of_host(enum impairment impairment)
 {
     return impairment <= IMPAIRMENT_DISK_FULL || impairment == IMPAIRMENT_CPU_CONTENTION ||
            impairment == IMPAIRMENT_DISK_CONTENTION;
+}
+
+static inline bool impairment_is_redis_stall(enum impairment impairment)
+{
+    return impairment == IMPAIRMENT_DEAD_REDIS_CONNECTION ||
+           impairment == IMPAIRMENT_RECONNECT_DELAY;
 }
 
 static inline bool impairment_is_admin_lock(enum impairment impairment)

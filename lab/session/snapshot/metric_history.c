@@ -88,13 +88,13 @@ static int64_t sum_of(struct world *world, uint32_t id, const char *metrics)
     return known ? sum : NOT_KNOWN;
 }
 
-/* Counters whose rates the diagram needs, beyond those that the kinds list. */
-static const char *const extra_counters[KIND_COUNT][3] = {
+/* Counters whose rates the diagram and the caption need, beyond those that the kinds list. */
+static const char *const extra_counters[KIND_COUNT][4] = {
     [KIND_CLIENT] = {"sent", "timed_out"},
     [KIND_MYSQL] = {"statements", "commits"},
     [KIND_MARIADB] = {"statements", "commits"},
     [KIND_POSTGRES] = {"statements", "commits"},
-    [KIND_SERVER] = {"calls", "bus_sent"},
+    [KIND_SERVER] = {"calls", "bus_sent", "useless"},
     [KIND_STORE] = {"keyspace_hits", "keyspace_misses"},
     [KIND_BALANCER] = {"retries"}};
 

@@ -63,7 +63,7 @@ void root_causes_add(struct root_causes *causes, struct root_cause cause)
 }
 
 void root_causes_add_impairments(struct root_causes *causes, const struct part *process,
-                                 uint32_t impairments)
+                                 uint64_t impairments)
 {
     for (enum impairment impairment = 0; impairment < IMPAIRMENT_COUNT; impairment++) {
         if (!(impairments & IMPAIRMENT_BIT(impairment)))
@@ -168,10 +168,10 @@ static bool root_cause_has_full_caller(const struct look *snapshot, const struct
 }
 
 /* Returns the impairments of the process that could lead to the symptom of this search. */
-static uint32_t root_cause_select_relevant(const struct cause_search *search,
+static uint64_t root_cause_select_relevant(const struct cause_search *search,
                                            const struct part *process)
 {
-    uint32_t relevant = UINT32_MAX;
+    uint64_t relevant = UINT64_MAX;
     if (search->ignores_saturation)
         relevant = IMPAIRMENT_BIT(IMPAIRMENT_CPU_CONTENTION) - 1;
     if (!root_cause_has_full_caller(search->snapshot, process))
@@ -219,7 +219,7 @@ void root_cause_visit(struct cause_search *search, const struct part *process)
             root_causes_add(&search->causes, stop);
     }
 
-    const uint32_t relevant = root_cause_select_relevant(search, process);
+    const uint64_t relevant = root_cause_select_relevant(search, process);
     root_causes_add_impairments(&search->causes, process, process->impairments.harmful & relevant);
     root_causes_add_impairments(&search->suspects, process,
                                 process->impairments.suspected & relevant);
@@ -230,10 +230,12 @@ void root_cause_visit(struct cause_search *search, const struct part *process)
             (struct root_cause){process, .reason = root_cause_find_full_pool(process)};
 }
 
-/* Such a CPU would take over as the bottleneck as soon as the present one is removed. */
+/* Such a resource would take over as the bottleneck as soon as the present one is removed. */
 static bool root_cause_is_next_limit(const struct look *snapshot, struct root_cause suspect)
 {
     const struct part *host = look_part_id(snapshot, suspect.component->machine);
+    if (suspect.impairment == IMPAIRMENT_CLIENT_CONNECTIONS)
+        return true;
     if (suspect.reason != REASON_NONE || suspect.impairment != IMPAIRMENT_HIGH_CPU || !host)
         return false;
     if (host->percent[RESOURCE_CPU] >= NEXT_LIMIT_PERCENT)
@@ -245,12 +247,22 @@ static bool root_cause_is_next_limit(const struct look *snapshot, struct root_ca
     return 2 * served > offered && host->percent[RESOURCE_CPU] * offered > 100 * served;
 }
 
+/* A client that lacks connections may keep all threads busy at times, but builds no queue there. */
+static bool root_cause_is_pool_limiting(const struct cause_search *search)
+{
+    const struct part *server = search->full_pool.component;
+    for (int i = 0; search->full_pool.reason == REASON_THREADS && i < search->suspects.count; i++)
+        if (search->suspects.list[i].impairment == IMPAIRMENT_CLIENT_CONNECTIONS)
+            return look_number(search->snapshot, server, "queued") > server->max_threads;
+    return server != NULL;
+}
+
 struct root_causes root_cause_conclude(const struct cause_search *search)
 {
     const struct root_causes *suspects = &search->suspects;
     const bool suspects_fault = suspects->count && !root_cause_is_saturation(suspects->list[0]);
     struct root_causes causes = search->causes;
-    if (!causes.count && search->full_pool.component && !suspects_fault)
+    if (!causes.count && root_cause_is_pool_limiting(search) && !suspects_fault)
         root_causes_add(&causes, search->full_pool);
     if (!causes.count && suspects->count)
         root_causes_add(&causes, suspects->list[0]);
@@ -303,7 +315,7 @@ static void root_cause_prepend_lost_capacity(struct cause_search *search)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Returns the impairments that explain what a process has done wrong, although nothing waits. */
-static uint32_t root_cause_explain_error(const struct look *snapshot, const struct part *process,
+static uint64_t root_cause_explain_error(const struct look *snapshot, const struct part *process,
                                          enum failure_reason reason)
 {
     static const struct {
@@ -362,7 +374,10 @@ struct root_causes root_causes_of_client(const struct look *snapshot, const stru
     if (origin && !part_is_user(origin) && (reason == REASON_POOL || reason == REASON_THREADS))
         search.full_pool = (struct root_cause){origin, .reason = reason};
 
-    if (origin && root_cause_is_downstream(reason)) {
+    const bool is_reconnecting =
+        origin && reason == REASON_NO_MASTER &&
+        origin->impairments.harmful & IMPAIRMENT_BIT(IMPAIRMENT_RECONNECT_DELAY);
+    if (origin && (root_cause_is_downstream(reason) || is_reconnecting)) {
         root_cause_visit(&search, origin);
         if (!search.causes.count && (part_keeps(origin) || !search.suspects.count))
             root_causes_add_impairments(&search.causes, origin,
@@ -390,7 +405,8 @@ bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause
     const unsigned kind = cause.component->kind;
     int count = 0;
     if ((kind != KIND_SERVER && kind != KIND_WORKER) ||
-        (!root_cause_is_saturation(cause) && cause.impairment != IMPAIRMENT_CONNECTION_LIMIT))
+        (!root_cause_is_saturation(cause) && cause.impairment != IMPAIRMENT_CONNECTION_LIMIT &&
+         !impairment_is_redis_stall(cause.impairment)))
         return false;
 
     for (const struct part *peer = snapshot->parts; peer < snapshot->parts + snapshot->part_count;
@@ -398,7 +414,7 @@ bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause
         if (peer->kind != kind || peer->awaited)
             continue;
 
-        const uint32_t impairments = peer->impairments.harmful | peer->impairments.suspected;
+        const uint64_t impairments = peer->impairments.harmful | peer->impairments.suspected;
         if (cause.reason == REASON_NONE && !(impairments & IMPAIRMENT_BIT(cause.impairment)))
             return false;
         if (cause.reason != REASON_NONE && root_cause_find_full_pool(peer) != cause.reason)

@@ -40,6 +40,8 @@ bool root_cause_affects_all_peers(const struct look *snapshot, struct root_cause
 
 /* Returns whether messages have waited for a consumer for more than a second. */
 bool root_cause_has_backlog(const struct look *snapshot, const struct part *consumer);
+/* Returns whether any consumer has a backlog, or a queue is long without one. */
+bool root_cause_has_any_backlog(const struct look *snapshot);
 /* Explains why messages do not reach their broker, or wait there. It is empty if neither happens.
  */
 struct root_causes root_causes_of_backlog(const struct look *snapshot);

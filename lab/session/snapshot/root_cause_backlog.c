@@ -36,6 +36,18 @@ bool root_cause_has_backlog(const struct look *snapshot, const struct part *cons
            look_number(snapshot, consumer, "oldest") > (int64_t)SECOND_NS;
 }
 
+bool root_cause_has_any_backlog(const struct look *snapshot)
+{
+    for (const struct part *process = snapshot->parts;
+         process < snapshot->parts + snapshot->part_count; process++)
+        if (root_cause_has_backlog(snapshot, process) ||
+            (process->kind == KIND_RABBITMQ &&
+             look_number(snapshot, process, "ready") >
+                 ROOT_CAUSE_MIN_BACKLOG + snapshot->status.offered))
+            return true;
+    return false;
+}
+
 /* Returns REASON_NONE if the consumer receives messages. */
 static struct root_cause root_cause_check_consumer(const struct look *snapshot,
                                                    const struct part *consumer)

@@ -20,7 +20,7 @@ void root_causes_insert(struct root_causes *causes, int index, struct root_cause
 /* A fault goes ahead of the saturated resources, because it may have saturated them. */
 void root_causes_add(struct root_causes *causes, struct root_cause cause);
 void root_causes_add_impairments(struct root_causes *causes, const struct part *process,
-                                 uint32_t impairments);
+                                 uint64_t impairments);
 
 bool root_cause_is_unavailable(const struct look *snapshot, const struct part *process);
 /* Returns the process to which `caller` sends work in this call, or NULL. */

@@ -40,6 +40,23 @@ static void take_lost(struct system_status *status, struct world *world)
     }
 }
 
+static void take_loss_reason(struct system_status *status, const struct world *world,
+                             const struct status_history *history)
+{
+    static const struct system_status start;
+    const uint32_t count = history ? status_history_until(history, status->now_ns) : 0;
+    const struct system_status *previous = count ? &history->samples[count - 1] : &start;
+    enum ledger_cause cause = write_totals_find_cause(&status->writes, &previous->writes);
+
+    /* A failover gives a new cause to the writes that the crash has lost already. */
+    if (status->writes.losses[LOST_BEHIND].count > previous->writes.losses[LOST_BEHIND].count)
+        cause = LOST_BEHIND;
+
+    status->loss_reason = previous->loss_reason;
+    if (cause != LOST_CAUSES)
+        status->loss_reason = loss_reason_find(world, &status->writes, cause);
+}
+
 const char *const anomaly_metric_names[STATUS_UNITS] = {
     [STATUS_LOST_UPDATES] = "lost_updates",
     [STATUS_DUPLICATES] = "duplicated",
@@ -326,6 +343,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
         status->probes[i] =
             read_status_probe(world, history->probes->names[i], history->probes->defaults[i]);
     take_lost(status, world);
+    take_loss_reason(status, world, history);
     struct load load = take_clients(status, world);
     struct window window;
     bool known = find_window(&window, status, history);

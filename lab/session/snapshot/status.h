@@ -10,6 +10,7 @@
 #define LAB_SESSION_SNAPSHOT_STATUS_H
 
 #include "lab/session/snapshot/impact.h"
+#include "lab/session/snapshot/loss_reason.h"
 #include "sim/client/request_facts.h"
 #include "sim/engine/resource.h"
 #include "sim/ledger/write_totals.h"
@@ -86,8 +87,9 @@ struct system_status {
     enum status_response response;
     enum status_unit lost_unit;
     struct write_totals writes;
-    int64_t missed_deliveries; /* Chat messages that a recipient did not get, in total. */
-    uint32_t busiest;          /* the component of CAPACITY; 0 if nothing runs */
+    enum loss_reason loss_reason; /* It explains the latest rise of `writes.lost`. */
+    int64_t missed_deliveries;    /* Chat messages that a recipient did not get, in total. */
+    uint32_t busiest;             /* the component of CAPACITY; 0 if nothing runs */
     enum resource_type resource;
     uint8_t peer_kind; /* As in struct status_resource. */
     struct status_owner owner;

@@ -12,8 +12,17 @@ bool tcp_is_unreachable(const struct world *world, uint32_t socket)
            way_at(world, connection->ways[1])->cut != 0;
 }
 
+static bool tcp_end_is_gone(const struct tcp_end *end)
+{
+    return end->state == TCP_CLOSED || (end->flags & END_FORGOTTEN) != 0;
+}
+
 bool tcp_is_half_open(const struct world *world, uint32_t socket)
 {
-    const struct tcp_end *remote = &tcp_at(world, socket)->ends[1];
-    return remote->state == TCP_CLOSED || (remote->flags & END_FORGOTTEN) != 0;
+    return tcp_end_is_gone(&tcp_at(world, socket)->ends[1]);
+}
+
+bool tcp_has_lost_opener(const struct world *world, uint32_t socket)
+{
+    return tcp_end_is_gone(&tcp_at(world, socket)->ends[0]);
 }

@@ -13,6 +13,7 @@
 
 #include "lab/app/view/explanation.h"
 #include "lab/base/words/words.h"
+#include "tests/unit/fixtures/fault_stories.h"
 
 #define CAPTION_COLUMNS    114 /* This is the width of the caption at 120x40. */
 #define CHANCE_COUNT       10
@@ -32,12 +33,50 @@ static struct system_caption read_caption(struct lab *lab)
 
 /* --- Claims ----------------------------------------------------------------------------------- */
 
-/* A sentence that contains `words` blames one of these verbs, or a parameter that is too low. */
+enum symptom {
+    SYMPTOM_NONE,
+    SYMPTOM_REQUESTS,
+    SYMPTOM_MESSAGES,
+    SYMPTOM_LOSS,
+    SYMPTOM_LEAK,
+    SYMPTOM_ROTATION
+};
+
+/* A sentence that contains `words` blames one of these verbs, or a parameter that is too low. In a
+ * story, `symptom` must improve with the commands in `cure`, or else without the fault. */
 static const struct claim_type {
     const char *words, *verbs, *parameter;
     bool is_of_host;
+    enum symptom symptom;
+    const char *cure, *setting, *replacement; /* The last two edit what cannot be set later. */
 } claim_types[] = {
     {.words = "As a result"},
+    {"too few connections", .parameter = "connections", .symptom = SYMPTOM_REQUESTS,
+     .cure = "set users connections=8\n"},
+    {"after their timeout", .symptom = SYMPTOM_REQUESTS, .cure = "set users timeout=1h\n"},
+    {"dead Redis connection", .symptom = SYMPTOM_REQUESTS,
+     .cure = "set web tcpUserTimeout=2s reconnectDelay=1s\n"},
+    {"next attempt to reconnect", .symptom = SYMPTOM_REQUESTS,
+     .cure = "set web reconnectDelay=1s\n"},
+    {"tie up", .symptom = SYMPTOM_REQUESTS, .cure = "set users connections=1000\n"},
+    {"Health checks removed", .symptom = SYMPTOM_ROTATION, .setting = "httpchk=/",
+     .replacement = "check=no"},
+    {"Without health checks", .symptom = SYMPTOM_ROTATION, .setting = "program=nginx max_fails=0",
+     .replacement = "check=yes"},
+    {"no message is being processed", .symptom = SYMPTOM_MESSAGES},
+    {"messages wait for", .symptom = SYMPTOM_MESSAGES},
+    {"dead WebSockets", .symptom = SYMPTOM_LEAK, .cure = "set web ping=2s\n"},
+    {"Missed deliveries", .symptom = SYMPTOM_LOSS},
+    {"persistence was off", .symptom = SYMPTOM_LOSS, .setting = "save=\"\"",
+     .replacement = "appendonly=yes"},
+    {"RDB snapshot", .symptom = SYMPTOM_LOSS, .cure = "at 5s tell cache BGSAVE\n"},
+    {"AOF was not fsynced", .symptom = SYMPTOM_LOSS, .cure = "set cache appendfsync=always\n"},
+    {"did not wait for fsync", .symptom = SYMPTOM_LOSS, .setting = "fsync=no", .replacement = ""},
+    {"queue was not durable", .symptom = SYMPTOM_LOSS, .setting = "durable=no", .replacement = ""},
+    {"not persistent", .symptom = SYMPTOM_LOSS, .setting = "persistent=no", .replacement = ""},
+    {"confirms were off", .symptom = SYMPTOM_LOSS, .setting = "op=publish",
+     .replacement = "op=publish confirms=yes"},
+    {"replication is asynchronous", .symptom = SYMPTOM_LOSS, .cure = "set users wait=1\n"},
     {"no power", .verbs = "power-cut"},
     {" down.", .verbs = "kill fill-disk fail-disk"},
     {" frozen.", .verbs = "pause"},
@@ -112,14 +151,21 @@ static void double_resource(struct remedy *remedy, const struct part *owner, con
     add_commands(remedy, command);
 }
 
+/* Returns NULL if the sentence has no row. */
+static const struct claim_type *find_claim_type(const char *sentence)
+{
+    for (size_t i = 0; i < sizeof claim_types / sizeof *claim_types; i++)
+        if (strstr(sentence, claim_types[i].words))
+            return &claim_types[i];
+    return NULL;
+}
+
 static void find_remedy(struct claim *claim, const struct scenario *scenario)
 {
     const struct look *snapshot = frame.looks[0];
-    const struct claim_type *type = claim_types, *end = type + sizeof claim_types / sizeof *type;
-    while (type < end && !strstr(claim->sentence, type->words))
-        type++;
+    const struct claim_type *type = find_claim_type(claim->sentence);
 
-    for (uint32_t i = 0; type < end && i < snapshot->part_count; i++) {
+    for (uint32_t i = 0; type && i < snapshot->part_count; i++) {
         const struct part *process = &snapshot->parts[i];
         if (!catalog[process->kind]->process || !names_process(claim->sentence, process))
             continue;
@@ -158,8 +204,6 @@ static int read_claims(struct claim claims[MAX_CLAIMS], const char *headline,
 
 /* --- Experiments ------------------------------------------------------------------------------ */
 
-enum symptom { SYMPTOM_NONE, SYMPTOM_REQUESTS, SYMPTOM_MESSAGES };
-
 /* Any change to a run shifts a few requests by chance. */
 static bool is_clearly_less(int64_t less, int64_t more)
 {
@@ -168,6 +212,12 @@ static bool is_clearly_less(int64_t less, int64_t more)
 
 static bool has_improved(enum symptom symptom, struct outcome before, struct outcome after)
 {
+    if (symptom == SYMPTOM_LOSS)
+        return is_clearly_less(after.lost, before.lost);
+    if (symptom == SYMPTOM_LEAK)
+        return is_clearly_less(after.dead_websockets, before.dead_websockets);
+    if (symptom == SYMPTOM_ROTATION)
+        return after.backends_up != before.backends_up;
     if (symptom == SYMPTOM_MESSAGES)
         return is_clearly_less(after.backlog, before.backlog) ||
                is_clearly_less(before.published, after.published) ||
@@ -311,7 +361,8 @@ static bool is_calm(struct lab *lab)
 {
     const struct system_caption caption = read_caption(lab);
     const char *service = caption.headline;
-    if (strstr(service, "locked a table") || strstr(service, "dead database connections"))
+    if (strstr(service, "locked a table") || strstr(service, "dead database connections") ||
+        strstr(service, "dead WebSockets")) /* They stay without a server-side heartbeat. */
         service = caption.detail;
     return strcmp(service, "Requests are succeeding.") == 0 ||
            strcmp(service, "Messages are being delivered.") == 0;
@@ -393,6 +444,58 @@ static void each_named_cause_is_confirmed_by_experiment(void **state)
     assert_int_equal(passed, count);
 }
 
+static struct outcome run_without_cause(struct scenario scenario, const struct claim_type *type)
+{
+    struct remedy remedy = {.omitted_faults = !type->cure && !type->setting};
+    if (type->cure)
+        add_commands(&remedy, type->cure);
+    if (type->setting) {
+        char *at = strstr(scenario.world, type->setting), rest[SCENARIO_BYTES] = "";
+        assert_non_null(at);
+        text_add(&TEXT(rest), at + strlen(type->setting));
+        snprintf(at, sizeof scenario.world - (size_t)(at - scenario.world), "%s%s",
+                 type->replacement, rest);
+    }
+    return run_experiment(&scenario, &remedy);
+}
+
+/* The sentence must also fit a window of 80 columns. */
+static bool check_story(const struct story *story, uint64_t seed)
+{
+    struct dice dice = {seed * UINT64_C(0x9e3779b97f4a7c15)};
+    struct scenario scenario;
+    struct outcome outcome;
+    scenario_draw_story(&scenario, &dice, story);
+    struct lab *lab = run_scenario(&scenario, &(struct remedy){0}, &outcome);
+    frame_context_init(&frame, &lab->model);
+    const struct system_caption caption = caption_of_system(&frame, 0, 78, true);
+    lab->model.language = LANGUAGE_KO;
+    const struct system_caption korean = caption_of_system(&frame, 0, 78, true);
+
+    const struct claim_type *type = find_claim_type(story->words);
+    const bool is_stated =
+        strstr(caption.headline, story->words) || strstr(caption.detail, story->words);
+    const bool holds =
+        is_stated && has_improved(type->symptom, outcome, run_without_cause(scenario, type));
+    if (!holds || read_option("OUTAGE_PRINT_STATES", 0))
+        printf("%s \"%s\": %s / %s\n  %s / %s\n", holds ? "ok" : "BROKEN", story->words,
+               caption.headline, caption.detail, korean.headline, korean.detail);
+    close_lab(lab);
+    return holds;
+}
+
+static void each_consequence_is_confirmed_by_experiment(void **state)
+{
+    (void)state;
+    const uint64_t first = read_option("OUTAGE_FIRST_SEED", 1);
+    const uint64_t count = 1 + read_option("OUTAGE_STATES", 0) / 20;
+    int failures = 0;
+    for (uint64_t seed = first; seed < first + count; seed++)
+        for (size_t i = 0; i < sizeof stories / sizeof *stories; i++)
+            failures += !check_story(&stories[i], seed);
+    assert_int_equal(failures, 0);
+}
+
 /* The disk is busy all the time here, but only because group commit flushes whenever it can. */
 static void blaming_the_disk_of_a_database_that_lacks_cores_fails(void **state)
 {
@@ -419,6 +522,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_named_cause_is_confirmed_by_experiment),
+        cmocka_unit_test(each_consequence_is_confirmed_by_experiment),
         cmocka_unit_test(blaming_the_disk_of_a_database_that_lacks_cores_fails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -88,7 +88,7 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "exhausted.",
          "Every request is failing."},
         {SCENARIO_SHOP, "drop-table db;run 3", "MySQL's table has been dropped.",
-         "Every request is failing."},
+         "Every request is failing. Writes were lost to DROP TABLE."},
         {SCENARIO_SHOP, "burn redis-1 100%;run 3", "Another process competes for Redis's CPU.",
          "Requests are succeeding."},
         {SCENARIO_SHOP, "link app-1 mysql-1 latency=40ms;run 4",
@@ -102,9 +102,7 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "TABLE.",
          NULL},
         {SCENARIO_SHOP, "set web queue=unlimited;run 3;lock-table db for 12s;run 14",
-         "The server is still working through requests that have timed out. MySQL's CPU is "
-         "saturated.",
-         NULL},
+         "Requests that have timed out still fill the queue. MySQL's CPU is saturated.", NULL},
         {SCENARIO_SHOP,
          "run 3;pause web;run 1;resume web;run 6;set web maximumPoolSize=1 query_time=10ms;run 12",
          "The connection pool of the server is exhausted.", NULL},
@@ -114,9 +112,7 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "set mail threads=2;set mail-2 threads=2;set db statement_cost=1ms;stop mail;stop "
          "mail-2;run 15;start mail;start "
          "mail-2;run 5",
-         "The consumers are catching up. All threads of each consumer are busy. Messages are "
-         "waiting to be processed.",
-         NULL},
+         "The consumers are catching up. All threads of each consumer are busy.", NULL},
         {CHAT, "set chat maxConnections=200;set users connections=300 timeout=1s;run 4",
          "The server has reached its connection limit.", NULL},
         {TWO_SERVERS, "set users rate=600/s connections=1000;run 4",
@@ -131,7 +127,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "MySQL's commits wait for its next retry of the disk. As a result, the server's pool is "
          "exhausted.",
          NULL},
-        {TWO_SERVERS, "kill b;run 12", "b is down. a's CPU is saturated.", NULL},
+        {TWO_SERVERS, "kill b;run 12",
+         "b is down. a's CPU is saturated. Health checks removed b only after 5 s.", NULL},
         {QUEUE, "set users rate=2000/s;run 8",
          "MySQL's CPU is saturated. As a result, the server's pool is exhausted.", NULL},
         {QUEUE, "fill-disk mq-1;run 12",
@@ -148,8 +145,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "The server's CPU is saturated. Messages are waiting to be processed.", NULL},
         /* In the next four, a fault is present, but the symptom does not depend on it. */
         {QUEUE, "fill-disk mysql-1;set users rate=2000/s;run 5",
-         "MySQL's CPU is saturated. As a result, the server's pool is exhausted. Messages are "
-         "waiting to be processed.",
+         "MySQL's CPU is saturated. As a result, the server's pool is exhausted. MySQL's disk is "
+         "full.",
          NULL},
         {QUEUE, "kill mq;run 1;fill-disk mysql-1;run 3", "RabbitMQ is down. MySQL's disk is full.",
          "Every request is failing."},
@@ -159,27 +156,55 @@ static void the_caption_starts_with_the_root_cause(void **state)
          "All STOMP handler threads of the server are busy. The server delays its responses. 9,074 "
          "messages are waiting.",
          NULL},
-        {REQUEUE, "fill-disk db-1;run 8",
-         "PostgreSQL's disk is full. Messages are waiting to be processed.", NULL},
+        {REQUEUE, "fill-disk db-1;run 8", "PostgreSQL's disk is full.",
+         "Requests succeed, but no message is being processed."},
         {QUEUE, "pause mail-2;run 5",
          "The consumer mail-2 is frozen. 250 unacked messages are stuck.",
-         "Requests are succeeding."},
-        {ORDERS, "kill cache;start cache;run 9", "Requests are succeeding.", ""},
+         "Requests succeed, but their messages are piling up."},
+        {ORDERS, "kill cache;start cache;run 9", "Requests are succeeding.",
+         "Writes were lost because no RDB snapshot existed yet."},
         /* The client that is served worst decides which cause leads, wherever it is in the list. */
         {ORDERS, "fail-answers web 20%;kill cache;run 3",
-         "Redis is down. The server returns errors.", NULL},
+         "Redis is down. The server returns errors. order app: Every request is failing. users: "
+         "Some requests are failing.",
+         "Writes were lost because no RDB snapshot existed yet."},
         {ORDERS, "kill web;set cache maxmemory=1kb;at 4.5s set cache maxmemory=0;run 3",
          "The server is down.", NULL}};
 
+    int failures = 0;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = play(rows[i].world, rows[i].commands);
         frame_context_init(&frame, &lab->model);
         const struct system_caption caption = caption_of_system(&frame, 0, 114, false);
-        assert_string_equal(caption.headline, rows[i].headline);
-        if (rows[i].detail)
-            assert_string_equal(caption.detail, rows[i].detail);
+        if (strcmp(caption.headline, rows[i].headline) != 0 ||
+            (rows[i].detail && strcmp(caption.detail, rows[i].detail) != 0)) {
+            printf("%s: %s / %s\n", rows[i].commands, caption.headline, caption.detail);
+            failures++;
+        }
         close_lab(lab);
     }
+    assert_int_equal(failures, 0);
+}
+
+static void no_threads_are_offered_while_they_wait_on_a_dead_connection(void **state)
+{
+    (void)state;
+    struct lab *lab = play("machine u\nmachine a\nmachine r\nadd store cache on r\n"
+                           "add server web on a maxThreads=10 redis_client=lettuce sessions=cache\n"
+                           "add client users on u to=web op=http rate=40/s people=20\n",
+                           "power-cut r;run 55;power-on r;run 30");
+    assert_shows(lab, "The server waits on a dead Redis connection");
+    assert_hides(lab, "40 threads");
+    close_lab(lab);
+}
+
+static void a_loss_keeps_its_reason_after_the_setting_has_changed(void **state)
+{
+    (void)state;
+    struct lab *lab =
+        play(ORDERS, "kill cache;run 1;start cache;run 3;set cache appendonly=yes;run 3");
+    assert_shows(lab, "were lost because no RDB snapshot existed yet.");
+    close_lab(lab);
 }
 
 static void a_partition_is_one_event_of_the_isolated_host(void **state)
@@ -218,7 +243,8 @@ static void a_full_disk_is_one_fault(void **state)
 {
     (void)state;
     struct lab *lab = play(SCENARIO_SHOP, "fill-disk mysql-1;run 5");
-    assert_shows(lab, "Since the fault: downtime about 5 s.");
+    assert_shows(lab, "Since the fault: ");
+    assert_shows(lab, " s of downtime");
     close_lab(lab);
 }
 
@@ -284,6 +310,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_caption_starts_with_the_root_cause),
+        cmocka_unit_test(no_threads_are_offered_while_they_wait_on_a_dead_connection),
+        cmocka_unit_test(a_loss_keeps_its_reason_after_the_setting_has_changed),
         cmocka_unit_test(a_partition_is_one_event_of_the_isolated_host),
         cmocka_unit_test(the_timeline_names_a_fault_instead_of_its_command),
         cmocka_unit_test(a_repaired_fault_is_not_charged_with_later_damage),

@@ -160,7 +160,7 @@ static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
         pass_all(lab);
         assert_hides(lab, "NO POWER");
         assert_shows(lab, "Since the power cut");
-        assert_int_equal(shows(lab, "lost in a power cut"), !fsync_always);
+        assert_int_equal(shows(lab, "lost because the AOF was not fsynced"), !fsync_always);
         close_lab(lab);
     }
 }

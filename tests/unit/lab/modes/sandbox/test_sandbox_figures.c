@@ -65,7 +65,8 @@ static void each_fault_has_its_own_result(void **state)
     assert_int_equal(results[0].impact.downtime_ns + results[1].impact.downtime_ns,
                      lab->model.look.status.downtime_ns);
     assert_shows(lab, " of downtime (previous: 301 lost, ");
-    assert_hides(lab, "were lost");
+    assert_hides(lab, "writes were lost");
+    assert_shows(lab, "Writes were lost because");
     for (enum language language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, language);
         page_resize(lab, 80, 24);
@@ -175,7 +176,8 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
          "saturated"},
         {"orders-queue",
          "pause mq;run 9s;resume mq;run 20s",
-         {"Requests are succeeding.", "Since the freeze: no impact on users.", "processed"},
+         {"Requests succeed, but messages wait", "Since the freeze: no impact on users.",
+          "processed"},
          "downtime"},
         {"one-web",
          "machine m;add rabbitmq mq on m;set web publish=mq;run 2s;power-cut m;run 5s",
@@ -283,7 +285,7 @@ static void a_backlog_outlives_the_first_node_of_a_quorum_queue(void **state)
     assert_in_range(ready, 300, 500);
     assert_in_range(look_number(snapshot, look_part(snapshot, "mail"), "lag"), ready - 5,
                     ready + 5);
-    assert_shows(lab, "Messages are waiting to be processed.");
+    assert_shows(lab, "no message is being processed.");
     close_lab(lab);
 }
 

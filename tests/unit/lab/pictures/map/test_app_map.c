@@ -182,7 +182,8 @@ static void the_caption_follows_the_balancer(void **state)
     expect("still in rotation", true);
     expect("reports 2 of 2 up", true);
     run("run 15s");
-    expect("one has no power.\nRequests are succeeding.", true);
+    expect("one has no power. Health checks removed one only after 11 s.\nRequests are succeeding.",
+           true);
     expect("reports 1 of 2 up", true);
     expect("cannot reach", false);
     run("kill two;run 3s");
