@@ -233,8 +233,8 @@ static void the_actions_of_a_shared_run_take_effect(void **state)
     (void)state;
     static const char *const rows[][2] = {
         {"run shared-run-0.1.0.lab", "not yet replicated to the promoted replica"},
-        {"run shared-run-0.2.0.lab", "lb.fall   3   1\n"},
-        {"run shared-run-0.3.0.lab", "mq.max-length  0  500\n"},
+        {"run shared-run-0.2.0.lab --differences", "lb.fall   3   1\n"},
+        {"run shared-run-0.3.0.lab --differences", "mq.max-length  0  500\n"},
         {"run shared-run-0.4.0.lab", "5  writes sent\n             5  acknowledged\n"},
         {"run shared-run-0.15.0-route.lab", "900  runs ended with sold-out\n"},
         {"run shared-run-0.15.0-failover.lab", "not yet replicated to the promoted replica"},

@@ -105,6 +105,8 @@ static void assert_cache_helps(struct session *session)
 {
     type(session, "run 5s");
     struct load warm = measure(session);
+    /* Adding the database replaces a Redis that stored the server's writes until then. */
+    const int64_t lost_before = figure(session, "world.lost");
     /* Otherwise, Lettuce would buffer the reads and their errors would fail the requests. */
     type(session, "set web disconnectedBehavior=reject_commands cache_error_handler=yes");
     type(session, "kill cache");
@@ -116,7 +118,7 @@ static void assert_cache_helps(struct session *session)
     assert_true(2 * dead.p99_ns > 3 * warm.p99_ns);
     type(session, "start cache");
     type(session, "run 100ms");
-    assert_int_equal(figure(session, "world.acked_lost"), 0);
+    assert_int_equal(figure(session, "world.lost"), lost_before);
 }
 
 static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void **state)
