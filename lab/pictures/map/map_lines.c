@@ -309,6 +309,10 @@ static bool is_left_out(const struct map_box *box, const struct fact_definition 
                       {KIND_STORE, "/total_commands_processed"},
                       {KIND_STORE, "used_memory"},
                       {KIND_SENTINEL, "sentinels"}};
+    /* A client's totals include the time before a split, unless B has replaced that client. */
+    if (fact->kind == KIND_CLIENT && fact->style == STYLE_BAD && box->frame->split &&
+        !impact_is_zero(box->frame->split))
+        return true;
     if (!box->is_concise)
         return false;
     /* The status bar adds up all clients, so it repeats the failures only of a single one. */

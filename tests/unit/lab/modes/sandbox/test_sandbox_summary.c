@@ -90,6 +90,7 @@ static void a_comparison_counts_from_the_split(void **state)
     assert_shows(lab, "B  0 writes");
     assert_shows(lab, "none");
     assert_hides(lab, "301");
+    assert_hides(lab, "failed so far");
     text_printf(&TEXT(expected), "Since 12.0 s, lost %d -> 0 ", (int)a.lost);
     assert_plain_says(lab, expected);
 
