@@ -247,10 +247,10 @@ static bool option_take(void *user, const struct manual_row *option, const char 
         return form_take(run, FORM_CSV);
     case 'q':
         return form_take(run, FORM_QUIET);
-    case 'k':
     case 'd':
         run->lists_differences = true;
         return true;
+    case 'k':
     case 'n':
         run->outputs.keeps_values = option->letter == 'k';
         return true;

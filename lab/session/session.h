@@ -284,7 +284,7 @@ uint64_t session_events(const struct session *session);
 /* Writes the session as a shared run: a world file that, opened, gives the same run. */
 bool session_share(struct session *session, void (*line)(void *user, const char *words),
                    void *user);
-/* `no_values`: letters stand for the data that apps sent; keys and commands stay.  The file is
+/* `no_values`: masks the values and the variable parts of keys that apps sent.  The file is
  * complete or as it was, and never the one that the session read. A file that is not a shared run
  * is backed up first. */
 bool session_share_file(struct session *session, const char *path, bool no_values,

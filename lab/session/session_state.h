@@ -225,8 +225,7 @@ struct session {
     struct heard heard[HEARD_MAX]; /* to come, of a shared run */
     uint32_t heard_count;
     struct input_log_memory heard_memory;
-    struct values *hiding; /* while it is shared without the app's data */
-    bool hides_values;     /* what is heard has none of them */
+    bool hides_values; /* what is heard has none of them */
     struct heard_part *heard_parts;
     uint32_t heard_part_count, heard_part_limit;
     struct heard_request *heard_open; /* a request that takes several lines */
