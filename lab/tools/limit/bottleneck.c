@@ -8,6 +8,7 @@
 #include "lab/tools/limit/bottleneck_table.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "sim/engine/minmax.h"
@@ -197,6 +198,20 @@ static bool name_from_longer_run(struct diagnosis *diagnosis, uint64_t failing_l
     return true;
 }
 
+/* Memory that will run out is not saturated yet, so only the forecast points to it. */
+static bool is_predicted_to_run_out(const struct diagnosis *diagnosis,
+                                    const struct bottleneck_group *group)
+{
+    const struct growth_forecast *forecast = &diagnosis->last_verdict->forecast;
+    if (!diagnosis->runs_out || forecast->resource != GROWTH_MEMORY ||
+        strcmp(group->row->key, "ram") != 0)
+        return false;
+    for (uint32_t id = 0; (id = bottleneck_group_next(diagnosis->groups, group, id)) != 0;)
+        if (id == component_find(diagnosis->groups->world, forecast->owner))
+            return true;
+    return false;
+}
+
 static bool identify_bottleneck(struct diagnosis *diagnosis, uint64_t failing_load,
                                 struct limit_bottleneck *bottleneck, bool *is_generator)
 {
@@ -211,9 +226,11 @@ static bool identify_bottleneck(struct diagnosis *diagnosis, uint64_t failing_lo
     const struct bottleneck_signs *baseline_signs = diagnosis->signs;
     const struct goals_judgment *baseline_judgment = &diagnosis->last_verdict->judgment;
     for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
-         group++)
-        group->hint =
-            bottleneck_signs_include(baseline_signs, groups, group) ? group->row->hint : HINT_NONE;
+         group++) {
+        const bool is_suspect = bottleneck_signs_include(baseline_signs, groups, group) ||
+                                is_predicted_to_run_out(diagnosis, group);
+        group->hint = is_suspect ? group->row->hint : HINT_NONE;
+    }
     diagnosis->early_pass_ns =
         !diagnosis->runs_out && queued_immediately(diagnosis->last_verdict) ? EARLY_PASS_NS : 0;
     if (diagnosis->short_ns && diagnosis->may_pass_short &&

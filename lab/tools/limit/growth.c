@@ -469,8 +469,14 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
 
 bool growth_runs_out_soon(const struct growth_forecast *forecast)
 {
-    /* The margin allows for the error of an extrapolation. */
-    return forecast->resource != GROWTH_NONE && forecast->after_ns <= LIMIT_SOAK_NS / 5 * 6;
+    return forecast->resource != GROWTH_NONE && forecast->after_ns <= LIMIT_FORECAST_NS;
+}
+
+uint64_t growth_estimate_limit(const struct growth_forecast *forecast, uint64_t load)
+{
+    if (forecast->resource != GROWTH_MEMORY)
+        return 0;
+    return load * (forecast->after_ns / MS_NS) / (LIMIT_FORECAST_NS / MS_NS);
 }
 
 bool growth_needs_soak(const struct growth_forecast *forecast)

@@ -13,6 +13,8 @@
 
 /* A limit has to last this long, and a soak run is at most this long. */
 #define LIMIT_SOAK_NS (300 * SECOND_NS)
+/* A forecast has to promise more, because an extrapolation has an error. */
+#define LIMIT_FORECAST_NS (LIMIT_SOAK_NS / 5 * 6)
 /* A soak run under a high load is expensive, so it ends earlier. */
 #define LIMIT_HIGH_LOAD_SOAK_NS (120 * SECOND_NS)
 
@@ -65,6 +67,9 @@ void growth_release(struct growth *growth);
 
 /* Returns whether a resource runs out too soon for the load to count as a limit. */
 bool growth_runs_out_soon(const struct growth_forecast *forecast);
+/* Returns the traffic at which memory would just last, given the forecast at `load`, or 0 if memory
+ * is not what runs out. */
+uint64_t growth_estimate_limit(const struct growth_forecast *forecast, uint64_t load);
 /* Returns whether a longer run could end differently. */
 bool growth_needs_soak(const struct growth_forecast *forecast);
 

@@ -9,9 +9,11 @@
 #include "lab/tools/limit/bisection.h"
 #include "lab/tools/limit/verify.h"
 #include "lab/tools/limit/bottleneck.h"
+#include "sim/engine/minmax.h"
 
 #define MAX_SPECULATIVE_STEPS 3 /* The maximum number of steps that are started speculatively. */
 #define MAX_GENERATOR_FIXES   8 /* How often the load generator's settings may be raised. */
+#define MAX_FORECAST_RUNS     6 /* Forecasts that need more soak runs are no guide. */
 #define WITHOUT_MITIGATIONS   UINT32_MAX /* Passed in place of the number of fixed bottlenecks. */
 
 /* The minimum length of a short run.  Utilization is measured only after the first second. */
@@ -125,6 +127,54 @@ static bool confirm_bound(struct limit_search *search, uint32_t fix_count, uint6
     return true;
 }
 
+/* Drops the trials from `first` on that soak runs have contradicted. */
+static void drop_refuted_trials(struct limit_result *result, uint32_t first, uint64_t limit)
+{
+    uint32_t count = first;
+    for (uint32_t i = first; i < result->trial_count; i++)
+        if (result->trials[i].has_passed == (result->trials[i].load <= limit))
+            result->trials[count++] = result->trials[i];
+    result->trial_count = count;
+}
+
+/* Short runs forecast memory only roughly, and soak runs are expensive, so the forecast of each
+ * soak run chooses the next load. `gap` is replaced only if that closes it. Returns false while a
+ * run is pending. */
+static bool follow_forecasts(struct limit_search *search, uint32_t fix_count, struct bisection *gap)
+{
+    struct limit_result *result = &search->result;
+    struct bisection soaked = {0};
+    struct limit_step step = {.load = gap->high_verdict->estimate,
+                              .changes = &search->changes,
+                              .is_soak = true,
+                              .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
+    for (unsigned runs = 0; runs < MAX_FORECAST_RUNS; runs++) {
+        if (step.load <= soaked.low || step.load > result->load_setting.max)
+            break;
+        const struct limit_verdict *verdict = limit_request_step(&search->pool, &step);
+        if (!verdict) {
+            result->pending_load = result->pending_load ? result->pending_load : step.load;
+            return false;
+        }
+        const uint64_t estimate = growth_estimate_limit(&verdict->forecast, step.load);
+        if (verdict->refused || !estimate)
+            break;
+        bisection_record(&soaked, step.load, verdict);
+        if (fix_count != WITHOUT_MITIGATIONS)
+            limit_record_run(result, step.load, fix_count, verdict);
+        const uint64_t above_low = soaked.low * (100 + BISECTION_PERCENT) / 100;
+        if (soaked.high && soaked.high <= above_low) {
+            *gap = soaked;
+            break;
+        }
+        const uint64_t below_high = soaked.high * 100 / (100 + BISECTION_PERCENT) + 1;
+        step.load = max_u64(estimate, above_low);
+        if (soaked.high)
+            step.load = min_u64(step.load, below_high);
+    }
+    return true;
+}
+
 /* Short runs narrow the gap, and full runs confirm its bounds.  If they disagree, short runs are
  * misleading for this system, and the search is repeated without them. */
 static bool find_gap(struct limit_search *search, uint64_t start, uint32_t fix_count,
@@ -139,6 +189,11 @@ static bool find_gap(struct limit_search *search, uint64_t start, uint32_t fix_c
         gap->high_verdict->judgment.count &&
         gap->high_verdict->judgment.violations[0].kind == GOAL_NOT_CONNECTED)
         return true;
+    if (gap->high_verdict && gap->high_verdict->is_predicted && gap->high_verdict->estimate) {
+        if (!follow_forecasts(search, fix_count, gap))
+            return false;
+        drop_refuted_trials(&search->result, trial_count, gap->low);
+    }
     bool low_is_known = confirm_bound(search, fix_count, gap->low, &gap->low_verdict);
     if (!confirm_bound(search, fix_count, gap->high, &gap->high_verdict) || !low_is_known)
         return false;
@@ -369,7 +424,12 @@ void limit_plan(struct limit_search *search)
     limit_mitigations_find(&result->mitigations, limit_trial_pool_world(&search->pool),
                            &setup->load_setting);
     search->changes.count = 0;
+    limit_spread_fixed_polls(&search->pool, &search->changes);
     limit_trial_pool_begin_pass(&search->pool);
     run_search_stages(search);
+    struct limit_changes *generator = &result->generator_changes;
+    if (generator->count < LIMIT_CHANGES_MAX)
+        generator->count += limit_spread_polls(&setup->load_setting, result->limit,
+                                               &generator->list[generator->count]);
     result->runs = search->pool.done_count;
 }

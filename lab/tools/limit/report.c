@@ -205,10 +205,16 @@ static void append_reproduce_command(struct text *text, const struct limit_resul
         text_add(text, " --set");
         append_shell_word(text, *set);
     }
-    for (uint32_t i = 0; i < result->generator_changes.count; i++)
-        append_set_option(text, result->generator_changes.list[i].component,
-                          result->generator_changes.list[i].key,
-                          result->generator_changes.list[i].value);
+    /* The failing load has a connect_rate of its own. */
+    struct limit_change spread = {0};
+    if (limit_spread_polls(load_setting, result->failing_load, &spread))
+        append_set_option(text, spread.component, spread.key, spread.value);
+    for (uint32_t i = 0; i < result->generator_changes.count; i++) {
+        const struct limit_change *change = &result->generator_changes.list[i];
+        if (strcmp(change->component, spread.component) != 0 ||
+            strcmp(change->key, spread.key) != 0)
+            append_set_option(text, change->component, change->key, change->value);
+    }
     value_add_exact(&value_text, result->failing_load * load_setting->scale,
                     load_setting->value_unit, NULL);
     append_set_option(text, load_setting->component, load_setting->key, value);
@@ -234,7 +240,7 @@ static void append_generator_rows(struct text_table *table, const struct limit_r
         const struct limit_change *change = &result->generator_changes.list[i];
         text_printf(begin_row(table, "load generator", "부하 생성기"),
                     tr(table->language, "%s needed %s=%s instead of %s to generate this load",
-                       "부하를 만들기 위해 상향한 설정: %s %s=%s (기존 %s)"),
+                       "부하를 만들기 위해 변경한 설정: %s %s=%s (기존 %s)"),
                     change->component, change->key, change->value, change->old_value);
         text_table_end_row(table);
     }

@@ -309,6 +309,53 @@ static enum limit_unit unit_of(const struct world *world, uint32_t client, int i
     return kind->asks && kind->asks(world, client) & ASKS_WRITES ? LIMIT_WRITES : LIMIT_REQUESTS;
 }
 
+/* A user's poll timer starts when the user connects. The users of a lasting load have arrived at
+ * unrelated times, so they connect over a whole number of intervals. */
+bool limit_spread_polls(const struct limit_load_setting *setting, uint64_t users,
+                        struct limit_change *change)
+{
+    const uint64_t interval_ms = setting->poll_interval_ns / MS_NS, precision = RATE_ONE / 10;
+    if (!interval_ms || !users || !setting->connect_rate)
+        return false;
+    const uint64_t even_rate = users * RATE_ONE / interval_ms * 1000;
+    const uint64_t intervals = (max_u64(even_rate, 1) - 1) / setting->connect_rate + 1;
+    const uint64_t rate = (even_rate / intervals + precision - 1) / precision * precision;
+    *change = (struct limit_change){.key = "connect_rate"};
+    text_add(&TEXT(change->component), setting->component);
+    value_add_exact(&TEXT(change->value), min_u64(rate, 1000000 * RATE_ONE), UNIT_RATE, NULL);
+    if (setting->connect_rate == CLIENT_RATE_MAX)
+        text_add(&TEXT(change->old_value), "max");
+    else
+        value_add_exact(&TEXT(change->old_value), setting->connect_rate, UNIT_RATE, NULL);
+    return true;
+}
+
+static void read_poll_settings(struct limit_load_setting *setting, const struct world *world,
+                               uint32_t client)
+{
+    memcpy(setting->component, component_at(world, client)->name, sizeof setting->component);
+    setting->connect_rate = parameter_get(world, client, CLIENT_CONNECT_RATE);
+    if (parameter_get(world, client, CLIENT_OP) == CLIENT_OP_WS)
+        setting->poll_interval_ns =
+            min_u64(parameter_get(world, client, CLIENT_CATCH_UP_INTERVAL), LIMIT_SOAK_NS);
+}
+
+void limit_spread_fixed_polls(const struct limit_trial_pool *pool, struct limit_changes *changes)
+{
+    const struct world *world = limit_trial_pool_world(pool);
+    const struct limit_load_setting *raised = &pool->setup.load_setting;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        struct limit_load_setting fixed = {0};
+        read_poll_settings(&fixed, world, id);
+        const bool is_raised = strcmp(fixed.component, raised->component) == 0 &&
+                               (raised->unit == LIMIT_USERS || raised->unit == LIMIT_OTHER);
+        if (!is_raised && changes->count < LIMIT_CHANGES_MAX)
+            changes->count +=
+                limit_spread_polls(&fixed, parameter_get(world, id, CLIENT_CONNECTIONS),
+                                   &changes->list[changes->count]);
+    }
+}
+
 static void init_raised_setting(struct limit_setup *setup, const struct world *world, uint32_t id,
                                 int index)
 {
@@ -328,6 +375,8 @@ static void init_raised_setting(struct limit_setup *setup, const struct world *w
                               : current / load_setting->scale;
     if (load_setting->start == 0 || (current == 0 && load_setting->unit == LIMIT_MESSAGES_PER_USER))
         load_setting->start = 1;
+    if (load_setting->unit == LIMIT_USERS)
+        read_poll_settings(load_setting, world, id);
     setup->varies_load = load_setting->unit != LIMIT_OTHER;
     bool is_connection_count =
         load_setting->unit == LIMIT_USERS || load_setting->unit == LIMIT_CONNECTIONS;
@@ -429,6 +478,9 @@ void limit_append_load_command(struct text *text, const struct limit_setup *setu
     limit_append_set_command(text, load_setting->component, load_setting->key, value);
     if (load_setting->raises_people)
         text_printf(text, " people=%s", value);
+    struct limit_change spread;
+    if (limit_spread_polls(load_setting, load, &spread))
+        text_printf(text, " %s=%s", spread.key, spread.value);
 }
 
 /* --- Opening and closing ---------------------------------------------------------------------- */

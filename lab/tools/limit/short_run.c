@@ -125,6 +125,8 @@ uint64_t short_run_estimate_limit(const struct limit_worker *worker)
     const struct limit_verdict *verdict = &worker->verdict;
     struct world *world = world_of(worker->session);
     int64_t served = verdict->judgment.requests - verdict->judgment.failed;
+    if (verdict->is_predicted && worker->setup->load_setting.unit != LIMIT_USERS)
+        return growth_estimate_limit(&verdict->forecast, worker->step.load);
     if (!limit_failure_is_overload(&verdict->judgment))
         return 0;
     if (worker->setup->load_setting.unit == LIMIT_USERS)

@@ -234,6 +234,24 @@ static void judge_forecast(struct limit_worker *worker)
     verdict->is_predicted = !worker->step.is_soak;
 }
 
+/* Ends a run whose memory runs out so soon that a better forecast would hardly save it. */
+static bool is_hopeless(struct limit_worker *worker)
+{
+    struct limit_verdict *verdict = &worker->verdict;
+    if (!worker->step.short_ns || verdict->measured_ns < 2 * SECOND_NS)
+        return false;
+    const struct growth_forecast forecast = step_predict(worker, 0);
+    if (forecast.resource != GROWTH_MEMORY || forecast.after_ns > LIMIT_SOAK_NS ||
+        worker->step.ignores_trends)
+        return false;
+    goals_judge(&worker->measurement, worker->session, &verdict->judgment);
+    if (verdict->judgment.count)
+        return false;
+    verdict->forecast = forecast;
+    judge_forecast(worker);
+    return true;
+}
+
 /* Judges the run at its planned end, or doubles its length if something may be growing. */
 static bool finish_or_extend(struct limit_worker *worker)
 {
@@ -286,7 +304,8 @@ static void measure_tick(struct limit_worker *worker)
     bool is_done = should_end_early(worker);
     if (!is_done && verdict->measured_ns >= worker->planned_ns)
         is_done = finish_or_extend(worker);
-    is_done = is_done || is_decided(worker) || short_run_end_if_passing(worker);
+    is_done =
+        is_done || is_decided(worker) || short_run_end_if_passing(worker) || is_hopeless(worker);
     if (worker->step.purpose == LIMIT_FOR_SEARCH) {
         /* The first second still reflects the previous load, and a growing queue has no mean. */
         if (verdict->measured_ns == SECOND_NS ||

@@ -139,7 +139,14 @@ struct limit_load_setting {
     uint64_t scale;       /* The stored value for a load of 1, such as RATE_ONE for a rate. */
     bool raises_people; /* The client's `people` setting is raised together with its connections. */
     uint64_t start, max; /* The file's own load, and the largest load to try. */
+    /* If the load is a number of users who poll: their interval, and the file's connect_rate. */
+    uint64_t poll_interval_ns, connect_rate;
 };
+
+/* Sets `change` to the connect_rate that spreads the polls of `users` evenly over their interval.
+ * Returns false if they do not poll. */
+bool limit_spread_polls(const struct limit_load_setting *setting, uint64_t users,
+                        struct limit_change *change);
 
 struct limit_trial_pool;
 

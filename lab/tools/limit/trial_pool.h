@@ -74,6 +74,8 @@ struct limit_trial_pool {
 /* --- setup.c ---------------------------------------------------------------------------------- */
 bool limit_setup_open(struct limit_trial_pool *pool, const char *script, size_t bytes,
                       const struct limit_options *options, struct limit_error *error);
+/* Adds the changes that spread the polls of the users whose number the search does not raise. */
+void limit_spread_fixed_polls(const struct limit_trial_pool *pool, struct limit_changes *changes);
 void limit_setup_close(struct limit_trial_pool *pool);
 /* Builds the world at 0 s. On failure, sets the error and returns NULL. */
 struct session *limit_setup_build(const struct limit_setup *setup, uint32_t seed,

@@ -49,8 +49,9 @@ static bool verify_other_seeds(struct limit_search *search, uint64_t load, struc
     const struct limit_result *result = &search->result;
     struct limit_step step = {.load = load, .changes = &search->changes, .purpose = LIMIT_FOR_SEED};
     /* A seed may pass early only if the first one was never close to failing. */
-    if (limit_allows_short_run(&search->pool, load) &&
-        limit_failure_is_overload(&result->at_failure) && !check->first->was_at_risk)
+    if (limit_allows_short_run(&search->pool, load) && !check->first->was_at_risk &&
+        (limit_failure_is_overload(&result->at_failure) ||
+         result->at_failure.violations[0].kind == GOAL_RUNS_OUT))
         step.short_ns =
             result->load_setting.unit == LIMIT_USERS ? LIMIT_SHORT_USERS_NS : SHORT_SEED_NS;
     step.is_soak = check->first->depends_on_bursts;

@@ -115,12 +115,28 @@ static void a_late_failure_is_not_missed(void **state)
     assert_int_equal(find_limit(script, full_run_options, 1)->limit, limit);
 }
 
+static void the_polls_of_a_lasting_load_are_spread_over_their_interval(void **state)
+{
+    struct limit_load_setting setting = {.connect_rate = 1000 * RATE_ONE};
+    struct limit_change change;
+    (void)state;
+    assert_false(limit_spread_polls(&setting, 3000, &change));
+    setting.poll_interval_ns = 30 * SECOND_NS;
+    assert_true(limit_spread_polls(&setting, 3000, &change));
+    assert_string_equal(change.value, "100/s");
+    /* The file's slower rate needs two intervals. */
+    setting.connect_rate = 80 * RATE_ONE;
+    assert_true(limit_spread_polls(&setting, 3000, &change));
+    assert_string_equal(change.value, "50/s");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_estimate_changes_only_the_number_of_runs),
         cmocka_unit_test(other_cores_start_only_needed_runs_if_the_estimate_is_right),
         cmocka_unit_test(a_connection_limit_is_found_in_four_runs_on_any_number_of_cores),
+        cmocka_unit_test(the_polls_of_a_lasting_load_are_spread_over_their_interval),
         cmocka_unit_test(a_late_failure_is_not_missed)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     limit_close(search);
