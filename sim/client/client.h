@@ -172,9 +172,12 @@ struct request {
     uint64_t key;        /* of HTTP: which of the client's requests it is, from 1 */
     event_id event;      /* that ends its delay; 0 when that fired while the process was paused */
     uint32_t wait;       /* replicas that WAIT asks for, 0 none */
-    uint32_t heard;      /* 1 + the outcome of the write, while WAIT's answer is to come */
-    uint32_t id;         /* From request_new, or 0. */
-    uint32_t route;      /* The component of its route, or 0. */
+    union {
+        uint32_t heard; /* 1 + the outcome of the write, while WAIT's answer is to come */
+        uint32_t login; /* The session cookie that this HTTP attempt carried, or 0. */
+    };
+    uint32_t id;    /* From request_new, or 0. */
+    uint32_t route; /* The component of its route, or 0. */
 };
 
 /* A place for a connection; places are told by their index + 1, 0 is none. */

@@ -74,7 +74,8 @@ static struct failure_cause failures_find_first_hop(const struct world *world, u
     /* Redis has replied to the write, so only WAIT is outstanding. */
     const struct request *sent =
         connection->asked.first != 0 ? request_at(world, connection->asked.first) : request;
-    bool awaits_replica = sent->state == REQUEST_ASKED && sent->heard == 1 + REQUEST_ACKED;
+    bool awaits_replica = sent->state == REQUEST_ASKED && sent->type != HTTP_REQUEST &&
+                          sent->heard == 1 + REQUEST_ACKED;
     return failure_cause_of_connection(world, id, &connection->on,
                                        awaits_replica ? REASON_NO_REPLICA : REASON_NO_RESPONSE);
 }

@@ -90,8 +90,7 @@ static struct browser *browser_of(const struct world *world, uint32_t id, struct
 }
 
 static inline struct message http_request(const struct world *world, uint32_t id,
-                                          struct place *place, const struct request *r,
-                                          uint32_t tag)
+                                          struct place *place, struct request *r, uint32_t tag)
 {
     static const uint16_t flags[] = {
         [HTTP_NO_HEADER] = 0, [HTTP_KEEP_ALIVE] = HTTP_FLAG_KEEP, [HTTP_CLOSE] = HTTP_FLAG_CLOSE};
@@ -107,6 +106,7 @@ static inline struct message http_request(const struct world *world, uint32_t id
                                    .status = browser->login,
                                    .tag = tag}};
     http_set_request(&ask, r->id, r->route);
+    r->login = browser->login;
     if (browser->login != 0)
         ask.bytes += HTTP_SESSION_BYTES;
     if (parameter_get(world, id, CLIENT_METHOD) != 0) {
@@ -291,29 +291,24 @@ enum heard speak_hear(struct world *world, uint32_t id, struct place *place,
 
 /* --- answers -------------------------------------------------------------------------------- */
 
-COLD static void speak_count_logout(struct world *world, uint32_t id, const struct place *place)
+/* A late 401 for an earlier cookie says nothing about the session that the user has now. */
+COLD static void speak_log_out(struct world *world, uint32_t id, struct place *place,
+                               uint32_t request)
 {
+    struct browser *browser = browser_of(world, id, place);
+    if (browser->login == 0 || request_at(world, request)->login != browser->login)
+        return;
+
+    browser->login = 0;
     client_of(world, id)->logged_out++;
     if (!session_expiry_has_passed(world, id, visitor_of(world, id, place).number))
         downtime_state(world)->impact.logged_out++;
 }
 
 /* RESP and HTTP/1.x answer in the order of asking; a stream says which it is. */
-uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
-                        const struct message *answer)
+static uint32_t speak_take_request(struct world *world, struct place *place,
+                                   const struct message *answer)
 {
-    if (amqp_is(answer))
-        return publish_answered(world, place, answer);
-    struct browser *browser = browser_of(world, id, place);
-    if (answer->type == HTTP_RESPONSE && http_cookie(answer) != 0)
-        browser->cookie = http_cookie(answer);
-    if (answer->type == HTTP_RESPONSE && answer->http.status == 401) {
-        if (browser->login != 0)
-            speak_count_logout(world, id, place);
-        browser->login = 0;
-    }
-    if (answer->type == HTTP_RESPONSE && (answer->flags & HTTP_FLAG_SESSION) != 0)
-        browser->login = http_login(answer->http.number);
     if (!http_has_streams((enum http_version)place->http)) {
         struct request *first =
             place->asked.first == 0 ? NULL : request_at(world, place->asked.first);
@@ -331,9 +326,29 @@ uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
     return 0;
 }
 
+uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
+                        const struct message *answer)
+{
+    if (amqp_is(answer))
+        return publish_answered(world, place, answer);
+    const uint32_t request = speak_take_request(world, place, answer);
+    if (answer->type != HTTP_RESPONSE)
+        return request;
+
+    struct browser *browser = browser_of(world, id, place);
+    if (http_cookie(answer) != 0)
+        browser->cookie = http_cookie(answer);
+    if (answer->http.status == 401 && request != 0)
+        speak_log_out(world, id, place, request);
+    if ((answer->flags & HTTP_FLAG_SESSION) != 0)
+        browser->login = http_login(answer->http.number);
+    return request;
+}
+
 enum request_outcome speak_outcome(const struct request *request, const struct message *answer)
 {
-    if (request != NULL && request->heard != 0) { /* of the write, then of WAIT */
+    if (request != NULL && request->type != HTTP_REQUEST &&
+        request->heard != 0) { /* of the write, then of WAIT */
         enum request_outcome write = (enum request_outcome)(request->heard - 1);
         bool enough = answer->type == RESP_COUNT && answer->count.replicas >= request->wait;
         return write != REQUEST_ACKED || enough ? write : REQUEST_ERROR;

@@ -391,8 +391,7 @@ class Fixes(unittest.TestCase):
             project = Project(self, make_sessions() | {"outage.lab": settings}, "aof", "20/s")
             impact = project.finding["impact"]
             self.assertEqual((impact["lost"], impact["recovers"]), (0, True))
-            # A late 401 for an old cookie logs a user out again.
-            self.assertTrue(users <= impact["logged_out"] <= 1.2 * users, impact)
+            self.assertEqual(impact["logged_out"], users)
             self.assertEqual(project.fix["impact"]["logged_out"], 0)
             self.add_redis_options(project)
             project.check()

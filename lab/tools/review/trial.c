@@ -5,6 +5,7 @@
 #include "lab/output/report/spof_run.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/review/search.h"
+#include "sim/engine/minmax.h"
 #include "sim/ledger/ledger.h"
 #include "sim/server/server.h"
 
@@ -77,9 +78,20 @@ void trial_free(struct trial *trial)
     free(trial);
 }
 
+/* The unrelated client has a session on each connection it happens to use, which is no user's. */
+static struct impact read_user_impact(struct world *world)
+{
+    struct impact impact = impact_read(world);
+    const uint32_t unrelated = component_find(world, UNRELATED);
+    if (unrelated && component_at(world, unrelated)->kind == KIND_CLIENT)
+        impact.logged_out -=
+            min_u64(impact.logged_out, (uint64_t)metric_by_name(world, unrelated, "logged_out"));
+    return impact;
+}
+
 static struct review_counts read_counts(struct world *world, const char *faulted_name)
 {
-    struct review_counts counts = {.impact = impact_read(world)};
+    struct review_counts counts = {.impact = read_user_impact(world)};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         bool is_unrelated = strcmp(component_at(world, id)->name, UNRELATED) == 0;
         uint64_t failed = (uint64_t)metric_by_name(world, id, "failed");
@@ -177,10 +189,10 @@ static void losses_attribute(const struct review *review, struct trial *trial,
 
 /* Returns true once the system has recovered, or has had enough time to do so. */
 static bool recovery_end(const struct review *review, struct trial_worker *worker,
-                         const struct world *world)
+                         struct world *world)
 {
     struct trial *trial = worker->trial;
-    const struct impact now = impact_read(world);
+    const struct impact now = read_user_impact(world);
     const uint64_t known_logouts = trial->counts.impact.logged_out;
     trial->counts.impact = impact_between(&worker->start_counts.impact, &now);
     if (now.is_down || trial->counts.impact.logged_out > known_logouts ||
