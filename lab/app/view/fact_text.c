@@ -59,10 +59,19 @@ static bool fact_text_is_cut_off(struct frame_context *frame, unsigned side,
     return component->is_unreachable;
 }
 
-/* STOMP handlers have their own pool, which is named if most of the queue waits for it. */
+/* STOMP handlers have their own pool, which is named if most of the queue waits for it. A Kafka
+ * partition is read by one thread, so a consumer cannot use more threads than it has partitions. */
 static const char *fact_text_choose_thread_format(const struct look *snapshot,
                                                   const struct part *server, enum language language)
 {
+    for (uint32_t i = 0; i < snapshot->waits.assignment_count; i++) {
+        const struct partition_assignment *assignment = &snapshot->waits.assignments[i];
+        if (assignment->worker == server->id && assignment->partitions &&
+            assignment->partitions < look_setting(snapshot, server, "threads"))
+            return tr(language, "Kafka has too few partitions for the threads of %s.",
+                      "Kafka 파티션이 %s의 스레드보다 적습니다.");
+    }
+
     if (2 * look_number(snapshot, server, "inbound_queued") >
         look_number(snapshot, server, "queued"))
         return tr(language, "All STOMP handler threads of %s are busy.",

@@ -93,6 +93,7 @@ static const struct claim_type {
     {"single thread", .parameter = "cpu-speed", .is_of_host = true},
     {"disk", .parameter = "fsync", .is_of_host = true},
     {"STOMP handler threads", .parameter = "inbound_threads"},
+    {.words = "too few partitions"},
     {"threads of the consumer", .parameter = "threads"},
     {"threads of each consumer", .parameter = "threads"},
     {"All threads", .parameter = "maxThreads"},
@@ -183,7 +184,8 @@ static void find_remedy(struct claim *claim, const struct scenario *scenario)
         if (strcmp(scenario->faults[k].verb, "overload") == 0)
             claim->remedy.omitted_faults |= 1U << k;
 
-    claim->is_resource = claim->remedy.commands[0] != 0;
+    claim->remedy.has_more_partitions = strstr(claim->sentence, "too few partitions") != NULL;
+    claim->is_resource = claim->remedy.commands[0] != 0 || claim->remedy.has_more_partitions;
     claim->is_testable = claim->is_resource || claim->remedy.omitted_faults != 0;
 }
 
@@ -241,6 +243,7 @@ static bool has_improved(enum symptom symptom, struct outcome before, struct out
 static void merge_remedy(struct remedy *to, const struct remedy *from)
 {
     to->omitted_faults |= from->omitted_faults;
+    to->has_more_partitions |= from->has_more_partitions;
     add_commands(to, from->commands);
 }
 
@@ -248,7 +251,7 @@ static bool improves_after(const struct scenario *scenario, struct remedy others
                            const struct remedy *remedy, enum symptom symptom)
 {
     others.omitted_faults &= ~remedy->omitted_faults;
-    if (!others.omitted_faults && !others.commands[0])
+    if (!others.omitted_faults && !others.commands[0] && !others.has_more_partitions)
         return false;
 
     const struct outcome unmasked = run_experiment(scenario, &others);
@@ -444,6 +447,13 @@ static void each_named_cause_is_confirmed_by_experiment(void **state)
     assert_int_equal(passed, count);
 }
 
+/* This seed overloads a consumer that has four threads and one partition. */
+static void idle_threads_of_a_kafka_consumer_are_not_blamed(void **state)
+{
+    (void)state;
+    assert_true(check_state(8));
+}
+
 static struct outcome run_without_cause(struct scenario scenario, const struct claim_type *type)
 {
     struct remedy remedy = {.omitted_faults = !type->cure && !type->setting};
@@ -522,6 +532,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_named_cause_is_confirmed_by_experiment),
+        cmocka_unit_test(idle_threads_of_a_kafka_consumer_are_not_blamed),
         cmocka_unit_test(each_consequence_is_confirmed_by_experiment),
         cmocka_unit_test(blaming_the_disk_of_a_database_that_lacks_cores_fails),
     };
