@@ -96,10 +96,11 @@ struct panel_sample panel_read_status_sample(const struct panel_run *run,
     if (chart->field == STATUS_FIELDS)
         return sample;
     sample.value = panel_read_status_value(status, chart->field, run->split);
-    if (chart->counts_logouts)
-        sample.value =
-            (int64_t)impact_between(run->split ? run->split : &(struct impact){0}, &status->impact)
-                .logged_out;
+    if (chart->figure != IMPACT_LOST) {
+        const struct impact since =
+            impact_between(run->split ? run->split : &(struct impact){0}, &status->impact);
+        sample.value = (int64_t)impact_get(&since, chart->figure);
+    }
     sample.is_hidden = present->hidden[chart->field];
     if (chart->field == STATUS_THROUGHPUT) {
         sample.limit = status->offered;

@@ -35,7 +35,7 @@ struct panel_chart {
     unsigned metric_flags;
     int id; /* The run's `read` function may identify its metric by this. */
     bool counts_loss;
-    bool counts_logouts; /* The chart of STATUS_LOST draws the logouts instead. */
+    enum impact_figure figure; /* Unless it is IMPACT_LOST, it is drawn instead of `field`. */
     struct words label, short_label;
     const char *noun;        /* What a total counts, as an English plural. May be NULL. */
     const char *limit_label; /* If it is set, the limit is drawn however far away it is. */

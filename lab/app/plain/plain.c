@@ -99,7 +99,7 @@ void plain_show(struct model *model, const struct app_answer *answer)
         plain_twins(model);
 }
 
-static void carry_out(struct model *model, const char *line)
+void plain_carry_out(struct model *model, const char *line)
 {
     struct app_answer answer;
     app_answer(model, line, &answer);
@@ -119,21 +119,21 @@ enum plain_way plain_commands_starting_with(struct model *model, const char *fir
     printf("(%s)\n", tr(model->language, "Enter continues; ? lists the commands",
                         "계속하려면 Enter를, 명령 목록을 보려면 ?를 입력하세요"));
     if (first[0]) {
-        carry_out(model, first);
+        plain_carry_out(model, first);
         if (model->asking)
             return PLAIN_LINE;
     }
     for (;;) {
         enum plain_way way = plain_read(model, line, sizeof line, offers | PLAIN_AT_COMMANDS);
         if (way == PLAIN_LINE && app_is_command_incomplete(model)) {
-            carry_out(model, line);
+            plain_carry_out(model, line);
             continue;
         }
         if (way != PLAIN_LINE || !line[0] ||
             (offers & PLAIN_BEFORE_GUESS && strcmp(line, "]") == 0))
             return way;
         if (!own || !own(model, line))
-            carry_out(model, line);
+            plain_carry_out(model, line);
         if (model->asking)
             return PLAIN_LINE;
     }
@@ -147,12 +147,12 @@ enum plain_way plain_commands(struct model *model, unsigned offers,
 
 /* --- loops------------------------------------------------------------------------------------ */
 
-enum plain_way plain_world(struct model *model)
+enum plain_way plain_world(struct model *model, bool (*own)(struct model *model, const char *line))
 {
     enum plain_way way;
     printf("%s\n", PRINTABLE(model->look.title[0] ? model->look.title : model->file));
     do
-        way = plain_commands(model, 0, NULL);
+        way = plain_commands(model, 0, own);
     while (way == PLAIN_LINE);
     if (isatty(STDIN_FILENO) && building_autosave(model)) /* a script has its lines itself */
         printf("%s\n", model->message);

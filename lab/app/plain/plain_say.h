@@ -33,6 +33,8 @@ void plain_say(const struct model *model, const struct words *word);
 void plain_run_out(struct model *model);     /* the clock, until it stands */
 void plain_twins(const struct model *model); /* in what two worlds differ; nothing of one */
 void plain_show(struct model *model, const struct app_answer *answer);
+/* Runs a command until the clock stops, and prints its outcome. */
+void plain_carry_out(struct model *model, const char *line);
 void plain_help(const struct model *model, unsigned offers); /* what can be typed */
 void plain_report(struct model *model, const char *line);    /* `report ...`, and nothing more */
 /* Lines until an empty one; `own` takes those that are no commands.  PLAIN_LINE after the empty
@@ -44,7 +46,7 @@ enum plain_way plain_commands_starting_with(struct model *model, const char *fir
                                             bool (*own)(struct model *model, const char *line));
 
 /* A world without a lesson: Enter lists what can be done once more. */
-enum plain_way plain_world(struct model *model);
+enum plain_way plain_world(struct model *model, bool (*own)(struct model *model, const char *line));
 
 /* Prints a pending warning that progress was not saved, once. */
 void plain_print_save_failure(struct model *model);

@@ -3,6 +3,7 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/base/words/verb_words.h"
+#include "lab/session/snapshot/root_cause.h"
 
 #define LIVE_WINDOW_NS     (30 * SECOND_NS)
 #define SUMMARY_TALL_ROWS  56
@@ -135,17 +136,28 @@ static uint64_t add_live_events(struct panel *panel, const struct frame_context 
     return first_ns;
 }
 
-/* "Data lost: none" would deny the logouts of a system that has lost only sessions. */
-static bool has_lost_only_sessions(const struct frame_context *frame)
+/* "Data lost: none" would deny the logouts of a system that has lost only sessions, and no other
+ * chart shows the messages that wait for a consumer. Returns IMPACT_LOST to keep the chart. */
+static enum impact_figure choose_first_figure(const struct frame_context *frame,
+                                              enum status_field field)
 {
-    bool has_logouts = false;
+    enum impact_figure figure = IMPACT_LOST;
+    if ((field != STATUS_LOST && field != STATUS_FAILURES) || session_hides(frame->model->session))
+        return IMPACT_LOST;
+
     for (unsigned side = 0; side < frame->sides; side++) {
-        const struct system_status *status = &frame->looks[side]->status;
-        if (panel_read_status_value(status, STATUS_LOST, frame->split) > 0)
-            return false;
-        has_logouts |= status->impact.logged_out > (frame->split ? frame->split->logged_out : 0);
+        const struct look *snapshot = frame->looks[side];
+        if (panel_read_status_value(&snapshot->status, field, frame->split) > 0)
+            return IMPACT_LOST;
+
+        const struct impact since = impact_between(
+            frame->split ? frame->split : &(struct impact){0}, &snapshot->status.impact);
+        if (since.logged_out)
+            figure = IMPACT_LOGGED_OUT;
+        else if (since.slow && figure == IMPACT_LOST && root_cause_has_any_backlog(snapshot))
+            figure = IMPACT_SLOW;
     }
-    return has_logouts && !session_hides(frame->model->session);
+    return figure;
 }
 
 void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned side,
@@ -168,9 +180,13 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
         for (panel->chart_count = 0; panel->chart_count < LIVE_PANEL_CHARTS; panel->chart_count++)
             panel->charts[panel->chart_count] =
                 panel_make_status_chart(worse, fields[panel->chart_count]);
-    if (panel->charts->field == STATUS_LOST && has_lost_only_sessions(frame)) {
-        panel->charts->counts_logouts = true;
-        panel->charts->label = panel->charts->short_label = impact_labels[IMPACT_LOGGED_OUT].title;
+    struct panel_chart *first = panel->charts;
+    first->figure = choose_first_figure(frame, first->field);
+    if (first->figure != IMPACT_LOST)
+        first->label = first->short_label = impact_labels[first->figure].title;
+    if (first->figure == IMPACT_SLOW) {
+        first->label = (struct words){{"Delayed messages", "지연된 메시지"}};
+        first->counts_loss = false;
     }
     /* A sum of requests and deliveries is not called "Deliveries". */
     for (int i = 0; i < panel->chart_count && worse->status.sent != 0; i++)

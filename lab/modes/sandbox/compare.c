@@ -5,6 +5,7 @@
 #include "lab/pictures/map/map.h"
 #include "lab/app/compare/variant_text.h"
 #include "lab/app/view/caption.h"
+#include "lab/app/view/fact_text.h"
 #include "lab/modes/sandbox/fault_report.h"
 #include "lab/modes/sandbox/panels.h"
 
@@ -31,14 +32,31 @@ static const char *describe_differences(struct frame_context *frame, int columns
     return text;
 }
 
-/* Says why the users of either variant are suffering now. If nobody is, it returns `hint`. */
+/* Says why a variant's users are suffering now, and why it has lost data, or returns NULL. */
+static const char *explain_variant(struct frame_context *frame, unsigned side, int columns)
+{
+    const struct system_status *status = &frame->looks[side]->status;
+    const char *loss = NULL;
+    if (panel_read_status_value(status, STATUS_LOST, frame->split) > 0)
+        loss = fact_text_explain_loss(
+            frame, side, status->lost_unit == STATUS_MESSAGES ? CAPTION_MESSAGES : CAPTION_WRITES);
+    if (loss && ui_width(loss) > columns)
+        loss = NULL;
+    if (!caption_find_affected_client(frame->looks[side]))
+        return loss;
+
+    const char *cause = caption_of_system(frame, side, columns, false).headline;
+    if (!loss)
+        return cause;
+    return UI_FIT(columns, frame_context_print(frame, "%s %s", cause, loss), cause);
+}
+
+/* Explains both variants. If there is nothing to explain, it returns `hint`. */
 static const char *explain_failures(struct frame_context *frame, int columns, const char *hint)
 {
     const char *causes[FRAME_CONTEXT_SIDES] = {NULL};
     for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
-        if (caption_find_affected_client(frame->looks[side]))
-            causes[side] =
-                caption_of_system(frame, side, columns - ui_width("A+B: "), false).headline;
+        causes[side] = explain_variant(frame, side, columns - ui_width("A+B: "));
 
     if (!causes[1])
         return causes[0] ? frame_context_print(frame, "A: %s", causes[0]) : hint;

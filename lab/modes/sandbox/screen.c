@@ -1,6 +1,7 @@
 /* Defines the sandbox screen and its keys. */
 #include "lab/modes/sandbox/screen.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
@@ -8,6 +9,8 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/open/linked_run.h"
 #include "lab/app/menus/menu_component.h"
+#include "lab/app/snapshot/snapshot.h"
+#include "lab/modes/sandbox/fault_report.h"
 #include "lab/modes/sandbox/suggestion.h"
 #include "lab/app/panel/panel.h"
 #include "lab/pictures/map/sandbox_view.h"
@@ -138,6 +141,28 @@ static void click_world_component(struct model *model, const struct part *compon
         keys_open_selected(model);
 }
 
+/* The result line follows each command that moves the clock. A comparison prints its own. */
+static bool run_plain_command(struct model *model, const char *line)
+{
+    static struct frame_context frame;
+    const uint64_t before_ns = model->session ? session_now(model->session) : 0;
+    plain_carry_out(model, line);
+    if (!model->session || twins_shown(model) || session_now(model->session) == before_ns)
+        return true;
+
+    model_look(model);
+    frame_context_init(&frame, model);
+    const char *result = format_fault_report(&frame, LINE_BYTES).line;
+    if (result[0])
+        printf("%s\n", result);
+    return true;
+}
+
+static enum plain_way run_plain_sandbox(struct model *model)
+{
+    return plain_world(model, run_plain_command);
+}
+
 const struct screen world_screen = {.name = "world",
                                     .shows = SHOWS_WORLD | SHOWS_COMPONENTS | SHOWS_CLOCK |
                                              SHOWS_WORK | SHOWS_PHONE,
@@ -152,4 +177,4 @@ const struct screen world_screen = {.name = "world",
                                     .listener = &building_listener,
                                     .records = sandbox_get_recording_flags,
                                     .compares_variants = can_compare,
-                                    .lines = plain_world};
+                                    .lines = run_plain_sandbox};

@@ -426,6 +426,15 @@ static void a_shared_file_repeats_the_run(void **unused)
     json_decref(again);
 }
 
+static void plain_prints_the_result_line_of_one_system(void **unused)
+{
+    (void)unused;
+    sh("printf 'machine u\\nmachine r\\nadd store cache on r\\n"
+       "add client users on u to=cache op=set rate=100/s\\n' >$T/w.lab; "
+       "printf 'run 2s\\nkill cache\\nrun 2s\\n' | OUTAGE_PROGRESS= $O --plain $T/w.lab");
+    assert_non_null(strstr(output, "run 2s\nSince kill -9: "));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -449,6 +458,7 @@ int main(void)
         cmocka_unit_test(csv_has_the_history_that_stands),
         cmocka_unit_test(the_trace_is_the_same_after_a_rewind),
         cmocka_unit_test(a_shared_file_repeats_the_run),
+        cmocka_unit_test(plain_prints_the_result_line_of_one_system),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

@@ -126,7 +126,8 @@ static void the_variants_of_a_file_count_from_the_start(void **state)
                                          "appendfsync=always\n"
                                          "at 3005ms power-cut r1\nat 5s power-on r1\n");
     run_commands(lab, "run 4500ms");
-    assert_shows(lab, "A+B: Redis has no power.");
+    assert_shows(lab, "A: Redis has no power. Writes were lost because persistence was off.  B: "
+                      "Redis has no power.");
     run_commands(lab, "run 4s");
     assert_shows_at_every_size(lab, "A → B: lost 301 → ", "A → B: 유실 301 → ");
     assert_hides(lab, "Since ");
@@ -206,6 +207,31 @@ static void an_open_guess_hides_the_summary(void **state)
     close_lab(lab);
 }
 
+static void the_first_card_shows_a_backlog(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script("seed 1\nmachine u\nmachine a\nmachine q\nmachine w\n"
+                                  "add rabbitmq mq on q\nadd server web on a publish=mq\n"
+                                  "add worker mail on w from=mq\n"
+                                  "add client users on u to=web op=http rate=50/s\n");
+    run_commands(lab, "run 5s");
+    assert_hides(lab, "Delayed messages");
+    run_commands(lab, "kill mail;run 20s");
+    assert_shows(lab, "Delayed messages");
+    close_lab(lab);
+}
+
+static void a_comparison_says_why_data_was_lost(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(ORDERS);
+    run_commands(lab, "run 2s");
+    type(lab, "b");
+    run_commands(lab, "run 2s;kill cache;start cache;run 10s");
+    assert_shows(lab, "persistence was off");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -216,6 +242,8 @@ int main(void)
         cmocka_unit_test(a_replaced_client_neither_gains_nor_loses_failures),
         cmocka_unit_test(the_most_harmful_difference_leads_and_its_cause_follows),
         cmocka_unit_test(the_caption_says_why_sentinel_was_not_enough),
+        cmocka_unit_test(the_first_card_shows_a_backlog),
+        cmocka_unit_test(a_comparison_says_why_data_was_lost),
         cmocka_unit_test(an_open_guess_hides_the_summary),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
