@@ -1,4 +1,5 @@
 /* The lab on a terminal: the screens as people see them, in both languages, at three sizes. */
+/* Tier: first, cost=10. */
 #include <signal.h>
 
 #include "tests/term/screen_fixture.h"

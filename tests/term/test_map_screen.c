@@ -1,4 +1,5 @@
 /* The diagram of sixteen components with a fault, on a terminal. */
+/* Tier: ci. */
 #include "tests/term/screen_fixture.h"
 
 static struct vt *open_with_faults(const char *language, const struct vt_options *options)

@@ -1,4 +1,5 @@
 /* Tests the mouse on a terminal, using the reports that a real terminal sends. */
+/* Tier: ci. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,4 +1,5 @@
 /* The theme on a terminal: the painted background, and how the theme is chosen. */
+/* Tier: ci. */
 #include "tests/term/screen_fixture.h"
 
 enum { DARK_BASE = 233, LIGHT_BASE = 231 };

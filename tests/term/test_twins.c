@@ -1,4 +1,5 @@
 /* Comparing A and B on a terminal. */
+/* Tier: first, slow. */
 #include "tests/term/screen_fixture.h"
 
 static struct vt *start(const char *language, const struct vt_options *size)

@@ -6,6 +6,7 @@
  *
  * test_at_risk [HISTORIES]: more of them.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/engine/random.h"

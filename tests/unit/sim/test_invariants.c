@@ -1,6 +1,7 @@
 /*
  * The invariants of the design, each by itself, through the public face of the simulation.
  */
+/* Tier: first, ledger. */
 #include "sim/ledger/ledger.h"
 #include "tests/unit/fixtures/plain_world.h"
 

@@ -1,6 +1,7 @@
 /*
  * A world that is too small says so: at opening, by the error of a command, or by the end of a run.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/plain_world.h"
 
 /* Opening a world is slow under the sanitizers, so the loops take every third case by default.

@@ -8,6 +8,7 @@
  *
  * test_random_worlds [COUNT [FIRST]]: so many seeds, from the first on.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"
 #include "tests/unit/fixtures/random_script.h"

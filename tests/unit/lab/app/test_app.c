@@ -1,4 +1,5 @@
 /* Home, keys, clock, parts and prompt: the lab without a terminal. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

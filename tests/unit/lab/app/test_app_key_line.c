@@ -5,6 +5,7 @@
  *
  * Usage: test_app_key_line [LESSONS] tests the first LESSONS lessons, on a large terminal as well.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/every_screen.h"
 
 #include "lab/app/input/paste.h"

@@ -1,4 +1,5 @@
 /* Tests that keys do what users expect, and show a message when they have no effect. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"

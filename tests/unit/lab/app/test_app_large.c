@@ -1,4 +1,5 @@
 /* Tests large terminals: the recorded metric history, and that screens use the available space. */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -2,6 +2,7 @@
  * Tests that pasted text is never treated as keypresses. It becomes commands at the prompt and text
  * in a field, and is ignored elsewhere.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/input/paste.h"

@@ -1,4 +1,5 @@
 /* The lessons as lines: from a pipe, from nothing, in both languages. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/lesson_folder.h"
 #include "tests/unit/fixtures/play_plain.h"
 

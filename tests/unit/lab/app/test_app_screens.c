@@ -1,6 +1,7 @@
 /* What every screen must hold: nothing cut that matters, the selected part seen, everything in
  * reach.
  */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/model/screens.h"

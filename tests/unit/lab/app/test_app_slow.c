@@ -1,4 +1,5 @@
 /* Slow motion through a fault. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/clock/slow.h"

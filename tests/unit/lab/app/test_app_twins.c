@@ -1,4 +1,5 @@
 /* Twins in the lab: keys and lines give the same, nothing hidden is told, every way out of it. */
+/* Tier: ci, analysis, slow, cost=10. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "lab/app/model/variants.h"
 

@@ -1,4 +1,5 @@
 /* Tests the elements that screens share: the key bar, messages, help, command output and clicks. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/tui/term/screen.h"

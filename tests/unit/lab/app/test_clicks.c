@@ -1,4 +1,5 @@
 /* Tests clicks on overlays and key labels, and a meeting as a browser or a phone shows it. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"

@@ -2,6 +2,7 @@
  * Tests that a typed line means the same at the screen's prompt and in --plain.
  * tests/tools/serve/same-replies compares `serve --plain` with --plain.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -2,6 +2,7 @@
  * Tests that doubling the spaces in a shipped script changes no screen, because screens parse
  * scripts as commands.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

@@ -1,4 +1,5 @@
 /* Edits files with nano and vi in the consoles, and presses random keys in both. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/file_editor/editor.h"

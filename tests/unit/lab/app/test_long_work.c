@@ -2,6 +2,7 @@
  * Tests that long computations run in slices, give the same results as when run in one go, and can
  * be stopped with Esc.
  */
+/* Tier: ci, exhaustive. */
 #include "lab/app/commands/singles.h"
 #include "lab/modes/lesson/steps/why_values.h"
 #include "tests/unit/fixtures/host_fixture.h"

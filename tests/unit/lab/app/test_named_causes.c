@@ -7,6 +7,7 @@
  * OUTAGE_STATES is the number of states, and OUTAGE_FIRST_SEED selects the first one.
  * OUTAGE_PRINT_STATES=1 prints the faults and the caption of each.
  */
+/* Tier: first, topic. */
 #include "tests/unit/fixtures/scenario_runs.h"
 
 #include <strings.h>

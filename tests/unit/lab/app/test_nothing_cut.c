@@ -2,6 +2,7 @@
  * Draws real screens at random sizes and moments in both languages, and checks that no number is
  * truncated and no word is overwritten. The canvas marks both flaws at the cell where they occur.
  */
+/* Tier: ci, exhaustive, slow, cost=20. */
 #include "tests/unit/fixtures/lesson_film.h"
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"

@@ -2,6 +2,7 @@
  * Tests, on every screen of all worlds, that no number is truncated and that a loss has the same
  * value wherever it appears.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/number_checks.h"
 
 #include <glob.h>

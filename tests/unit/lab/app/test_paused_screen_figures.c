@@ -2,6 +2,7 @@
  * Tests that the screen is accurate whenever the clock is paused, because that is when users read
  * it aloud.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 #include "lab/app/commands/command.h"

@@ -3,6 +3,7 @@
  * the place of the main button, and the help. OUTAGE_PRINT_SCREENS=1 prints each screen's last
  * rows.
  */
+/* Tier: ci, exhaustive. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/main_path_fixture.h"

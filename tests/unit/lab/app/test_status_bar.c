@@ -1,4 +1,5 @@
 /* Tests the status bar at every size by reading the grid. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 #include "lab/app/view/page.h"

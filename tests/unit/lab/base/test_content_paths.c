@@ -2,6 +2,7 @@
  * Tests that the user's lessons, incidents and worlds coexist with the built-in ones without hiding
  * or being confused with them.
  */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include <unistd.h>

@@ -1,6 +1,7 @@
 /*
  * Tests every caller against every target: the pairing works, or a message says what to do instead.
  */
+/* Tier: ci, exhaustive, slow. */
 #include <stdbool.h>
 
 #include "tests/unit/fixtures/command_line.h"

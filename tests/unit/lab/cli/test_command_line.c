@@ -1,4 +1,5 @@
 /* Tests that help pages, unknown words and typical newcomer input all get a useful response. */
+/* Tier: ci, costly. */
 #include "lab/cli/manual.h"
 #include "tests/unit/fixtures/command_line.h"
 

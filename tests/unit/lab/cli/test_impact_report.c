@@ -2,6 +2,7 @@
  * The summary in `outage run`, which must be all zeros for every built-in world that is meant to be
  * healthy. OUTAGE_SECONDS runs those worlds for longer.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
 #include "lab/base/words/words.h"

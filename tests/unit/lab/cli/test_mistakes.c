@@ -2,6 +2,7 @@
  * Tests the error messages for Java and SQL syntax in a route, the warnings about routes, `&&` and
  * forward references.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
 #define SYSTEM                                                                                     \

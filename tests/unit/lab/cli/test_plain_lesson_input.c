@@ -1,4 +1,5 @@
 /* Tests a lesson that reads its --plain input from a pipe. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
 static void plain_runs_commands_before_the_first_guess(void **state)

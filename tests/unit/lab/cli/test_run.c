@@ -1,6 +1,7 @@
 /*
  * The command line from outside: exit statuses, errors with their place, documents, shared runs.
  */
+/* Tier: ci, costly, cost=10. */
 #include "tests/unit/fixtures/command_line.h"
 
 #include <glob.h>

@@ -1,4 +1,5 @@
 /* Tests that commands neither lose nor misread the user's files. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
 #include <signal.h>

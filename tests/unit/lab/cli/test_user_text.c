@@ -2,6 +2,7 @@
  * Tests that file names, CSV cells, symbolic links and mistyped options from a user are treated as
  * plain text and leak nothing.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define WORLD      "machine a\nadd store s on a\nadd client c on a to=s rate=5/s\nrun 1s\n"

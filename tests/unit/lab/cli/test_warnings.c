@@ -2,6 +2,7 @@
  * Tests the warnings about settings, metrics without a value, and the messages about misspelled
  * settings.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
 #include "sim/engine/text.h"

@@ -2,6 +2,7 @@
  * Tests the Lua interpreter behind EVAL without a Redis server. The expected replies are those of
  * redis-server 7.0.15, except at the lab's own limits.
  */
+/* Tier: ci, lua. */
 #include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,5 @@
 /* Tests that the browser's Back button loses no input. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/building/building.h"

@@ -1,6 +1,7 @@
 /*
  * Tests the size limit on all user-supplied files. A larger file is rejected before it is parsed.
  */
+/* Tier: ci, exhaustive. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define TOO_LARGE "the file is too large; the limit is 32 MiB"

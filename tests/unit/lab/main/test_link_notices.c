@@ -1,4 +1,5 @@
 /* Checks that every part of a link is either used or reported, on the screen and with --plain. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/main_path_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests that every name that `outage list` prints opens its own item, and that any other word
  * starts a search.
  */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/course/path/home_experiments.h"

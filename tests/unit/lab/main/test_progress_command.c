@@ -1,4 +1,5 @@
 /* outage progress and outage retro as they are typed: what they say, and their status. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
 static char output[1 << 16];

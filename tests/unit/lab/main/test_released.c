@@ -1,5 +1,6 @@
 /* Files that released versions wrote, byte for byte (tests/released): each opens whole.
  * What 0.1.0 kept of lessons goes on. */
+/* Tier: ci, costly, slow, cost=20. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests that the progress and links that learners created with released lessons still work with the
  * current ones.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"

@@ -3,6 +3,7 @@
  * release. The wording may change, so a verdict is read from the exit status, the progress file and
  * the printed links.
  */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/main_path_fixture.h"
 
 #define SCRIPTS "/tests/released/plain-0.14.0/"

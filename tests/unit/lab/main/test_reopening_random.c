@@ -4,6 +4,7 @@
  *
  *     test_reopening_random [COUNT [FIRST_SEED]]
  */
+/* Tier: first, slow. */
 #include "tests/unit/fixtures/small_data_fixture.h"
 #include "tests/unit/fixtures/splitmix.h"
 

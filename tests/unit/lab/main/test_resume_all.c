@@ -1,4 +1,5 @@
 /* Leaves every topic, incident and drill of the shipped course at every step, and resumes it. */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/resume_fixture.h"
 
 int main(void)

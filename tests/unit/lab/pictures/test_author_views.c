@@ -1,4 +1,5 @@
 /* Tests the views that only users' lessons name, with the lesson in fixtures/views_data. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/network_pictures.h"
 
 static void a_host_without_power_sends_nothing(void **state)

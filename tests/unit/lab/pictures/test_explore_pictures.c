@@ -2,6 +2,7 @@
  * Tests Explore's pictures of Redis, of a server's memory and of tiers against the runs that they
  * show.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char persistence[] =

@@ -1,4 +1,5 @@
 /* Tests the names, heights and arrows of the pictures in the built-in experiments. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_fixture.h"
 
 #include "lab/session/snapshot/job_name.h"

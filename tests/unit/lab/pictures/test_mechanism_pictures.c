@@ -2,6 +2,7 @@
  * Tests Explore's pictures of shards, retries, pools, feeds, IDs and locks against the runs that
  * they show. Some runs last minutes, so their traffic is light.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char hosts[] =

@@ -1,4 +1,5 @@
 /* Progress as text: what goes out comes in again, and two copies become one. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #define WORLDS  25

@@ -2,6 +2,7 @@
  * Tests that an external app's input is part of the run, so that every way of moving through time
  * replays it.
  */
+/* Tier: ci, serve. */
 #include "lab/base/errors.h"
 #include "lab/session/history/external_input_log.h"
 #include "tests/unit/fixtures/dice.h"

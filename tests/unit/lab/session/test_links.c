@@ -2,6 +2,7 @@
  * Tests links and URLs: a run survives a round trip through a link, and an untrusted link does no
  * harm.
  */
+/* Tier: ci, exhaustive, slow. */
 #include <unistd.h>
 
 #include "tests/unit/fixtures/host_fixture.h"

@@ -5,6 +5,7 @@
  * OUTAGE_SEEDS=FROM-TO runs other seeds than the first fifty, by hand, and each for 24 s instead
  * of 2.4.
  */
+/* Tier: ci, costly. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -2,6 +2,7 @@
  * Tests the commands that shell lines are translated to, and that a change made through the shell
  * still counts as a change on call.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/modes/on_call/rules/play/group.h"

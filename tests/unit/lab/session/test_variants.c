@@ -2,6 +2,7 @@
  * Variants in the middle of a run: a fork disturbs nobody, is taken back, is chosen from; and what
  * stands then is what a run without the fork would be.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/session_fixture.h"
 #include "tests/unit/fixtures/shared_run.h"

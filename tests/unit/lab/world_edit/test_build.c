@@ -2,6 +2,7 @@
  * Tests building by keys: every addition works immediately, and any sequence of keys leaves a world
  * that runs and whose saved file builds the same components.
  */
+/* Tier: ci, building. */
 #include "tests/unit/fixtures/build_fixture.h"
 
 #include "lab/world_edit/design.h"

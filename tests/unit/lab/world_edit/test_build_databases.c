@@ -1,4 +1,5 @@
 /* Tests adding, connecting and removing databases with the editor's keys. */
+/* Tier: ci, building. */
 #include "tests/unit/fixtures/build_fixture.h"
 
 static void assert_setting(struct session *session, const char *component, const char *key,

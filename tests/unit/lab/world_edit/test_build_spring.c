@@ -1,4 +1,5 @@
 /* Tests that the menus' servers and workers behave like Spring apps as backends come and go. */
+/* Tier: ci, building. */
 #include "tests/unit/fixtures/build_fixture.h"
 
 #include "lab/world_edit/mitigation.h"

@@ -2,6 +2,7 @@
  * Tests Redis's numbered databases in combination with keyspace events, blocking commands,
  * tracking, scripts, streams and faults.
  */
+/* Tier: ci, serve. */
 #include "lab/lua/engine.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 

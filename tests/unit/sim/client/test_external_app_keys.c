@@ -2,6 +2,7 @@
  * Tests the reported state of an external app's keys after a fault. A key that the app removed on
  * purpose is not lost, and a deleted key may reappear.
  */
+/* Tier: ci, serve. */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
 #include "sim/redis/store.h"

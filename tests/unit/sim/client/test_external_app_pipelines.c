@@ -2,6 +2,7 @@
  * Tests an app's pipelines. Their replies share TCP segments and equal the replies to separate
  * requests.
  */
+/* Tier: ci, serve. */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
 #define OK "+OK\r\n"

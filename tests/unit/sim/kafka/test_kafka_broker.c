@@ -2,6 +2,7 @@
  * Tests a Kafka topic on several brokers: partition placement, settings and limits, and the state
  * of its consumer groups.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/pool/view.h"

@@ -8,6 +8,7 @@
  * Usage: test_failover_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single
  * seed, it prints the commands.
  */
+/* Tier: first, failover, ledger. */
 #define SEEDS 12
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

@@ -2,6 +2,7 @@
  * Tests the ledger with several Redis servers: which server is responsible for a client's writes,
  * however the client reaches it.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* Opens a world with the Redis servers `x` and `y` on their own machines, plus machines for a

@@ -1,5 +1,6 @@
 /* The ledger: what becomes of each write, also when its key is written again, deleted or rolled
  * back. */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* --- keys that are written again -------------------------------------------------------------- */

@@ -1,4 +1,5 @@
 /* Tests how the ledger records writes, and which store it holds responsible for them. */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/ledger_fixture.h"
 
 /* --- Records ---------------------------------------------------------------------------------- */

@@ -1,4 +1,5 @@
 /* Tests the ledger's loss scans, its reports and its consistency check on scripted stores. */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/ledger_fixture.h"
 
 #include "sim/ledger/ledger_state.h"

@@ -1,4 +1,5 @@
 /* Tests the identity of requests, and the ledger's counts of duplicates, anomalies and events. */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/ledger_fixture.h"
 
 #include "sim/ledger/events.h"

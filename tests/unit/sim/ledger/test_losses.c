@@ -1,5 +1,6 @@
 /* What the trace says of losses: each once, when it is known, with its cause; and what is there
  * again. */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 struct told {

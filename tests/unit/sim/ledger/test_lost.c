@@ -2,6 +2,7 @@
  * Tests that the metric `lost` counts a loss at the time of the fault, for each kind of data store
  * and each fault.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/loss_fixture.h"
 
 #include "sim/ledger/loss_scan.h"

@@ -5,6 +5,7 @@
  * restores. Usage: test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their
  * commands.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/loss_fixture.h"
 

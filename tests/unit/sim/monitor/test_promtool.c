@@ -5,6 +5,7 @@
  * A single promtool run covers all cases. If promtool is missing (./check fetches it), nothing is
  * compared and the test says so. An optional argument sets the seed.
  */
+/* Tier: ci, slow, cost=10. */
 #include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/promql_fixture.h"
 

@@ -1,6 +1,7 @@
 /*
  * Handshakes, closing and deaths, packet by packet as Linux did them at RTT 100 (net-ladders).
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/truth_fixture.h"
 
 /* --- requests --------------------------------------------------------------------------- */

@@ -1,6 +1,7 @@
 /*
  * Silence: SYNs without an answer, peers that vanished, partitions (TRUTH net.syn.*, net.dead.*).
  */
+/* Tier: first, tcp. */
 #include "sim/machine/machine.h"
 
 #include "tests/unit/fixtures/truth_fixture.h"

@@ -1,6 +1,7 @@
 /*
  * Backlogs that are full and ports that run out (TRUTH net.backlog.*, net.timewait.exhaustion).
  */
+/* Tier: first, tcp. */
 #include "sim/machine/machine.h"
 
 #include "tests/unit/fixtures/truth_fixture.h"

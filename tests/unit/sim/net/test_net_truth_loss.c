@@ -2,6 +2,7 @@
  * One dropped segment, or some, of an answer: when each is sent again (TRUTH net.loss.data,
  * net.timer.spread), and the ladders of RTT 100.
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/truth_fixture.h"
 
 #define MSS 1448u

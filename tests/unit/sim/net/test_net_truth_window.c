@@ -2,6 +2,7 @@
  * Windows: slow start, silence, a narrow wire, a small receiver, Nagle (TRUTH net.slowstart.*,
  * net.bandwidth, net.window_limit, net.nagle.delack).
  */
+/* Tier: first, tcp. */
 #include "sim/machine/machine.h"
 
 #include "tests/unit/fixtures/truth_fixture.h"

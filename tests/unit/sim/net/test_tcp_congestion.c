@@ -3,6 +3,7 @@
  * kernel cannot time ACKs exactly enough. The windows were computed with Linux's bictcp_update and
  * tcp_cong_avoid_ai for HZ=1000 and an RTT of 100 ms.
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/tcp_fixture.h"
 
 static struct tcp_end *sender;

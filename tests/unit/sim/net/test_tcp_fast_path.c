@@ -6,6 +6,7 @@
  *
  * Usage: test_tcp_fast_path [SEEDS] runs that many seeds.
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/net_fixture.h"
 
 #include "sim/net/tcp/tcp_rules.h"

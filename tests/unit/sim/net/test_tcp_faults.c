@@ -3,6 +3,7 @@
  *
  * The ladders and times are those that Linux showed on a 100 ms path (TRUTH net.*).
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/tcp_fixture.h"
 
 /* --- handshakes that fail --------------------------------------------------------------- */

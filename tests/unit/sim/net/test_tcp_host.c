@@ -1,4 +1,5 @@
 /* Tests the state that the sockets of a host share: the ARP cache, counters and kernel memory. */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/tcp_fixture.h"
 
 /* --- ARP -------------------------------------------------------------------------------------- */

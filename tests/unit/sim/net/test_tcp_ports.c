@@ -1,4 +1,5 @@
 /* Tests ephemeral ports, TIME-WAIT and listening ports, and how `ss` lists them. */
+/* Tier: first, tcp. */
 #include "sim/engine/resource.h"
 #include "sim/net/address.h"
 #include "sim/net/tcp/tcp_tell.h"

@@ -2,6 +2,7 @@
  * TCP over random worlds: whatever breaks, messages arrive in order and exactly once or the peer
  * hears of a break, every packet is accounted for, and nothing is left at the end.
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/net_fixture.h"
 
 #define MACHINES 3

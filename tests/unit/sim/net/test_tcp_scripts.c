@@ -16,6 +16,7 @@
  * data, are omitted if 0, and `2m+10` means 2 MSS and 10 bytes. Consecutive full segments are shown
  * as one range, and a window is shown only in a SYN or if it is 0.
  */
+/* Tier: first, tcp. */
 #include <stdio.h>
 
 #include "sim/net/tcp/tcp_rules.h"

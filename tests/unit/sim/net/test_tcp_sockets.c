@@ -1,4 +1,5 @@
 /* Tests the socket calls and events that tcp.h promises, also when a process pauses or dies. */
+/* Tier: first, tcp. */
 #include "sim/net/tcp/tcp_half_open.h"
 
 #include "tests/unit/fixtures/tcp_fixture.h"

@@ -1,6 +1,7 @@
 /*
  * What ss and nstat say of a machine: their own formats.
  */
+/* Tier: first, tcp. */
 #include "tests/unit/fixtures/client_fixture.h"
 
 static void tell(struct world *world, const char *line, const char *expected)

@@ -2,6 +2,7 @@
  * Tests connections to an address that moves to a standby. A host answers the segments of an
  * unknown connection with a reset (RFC 9293, 3.10.7.1).
  */
+/* Tier: first, tcp. */
 #include "sim/net/tcp/tcp_virtual_ip.h"
 #include "sim/net/wire.h"
 

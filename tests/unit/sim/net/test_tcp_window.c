@@ -1,6 +1,7 @@
 /*
  * TCP: who does not read, who writes too much, who accepts late.
  */
+/* Tier: first, tcp. */
 #include "sim/machine/machine.h"
 
 #include "tests/unit/fixtures/tcp_fixture.h"

@@ -3,6 +3,7 @@
  * cluster. The world must stay consistent, no thread may be left waiting, and requests must succeed
  * again in the end.
  */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"

@@ -8,6 +8,7 @@
  * Usage: test_messages_random [COUNT [FIRST [WRITE]]] runs COUNT seeds starting at FIRST. With a
  * single seed, it prints the commands and traces the message WRITE.
  */
+/* Tier: ci, costly. */
 #define SEEDS 1
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

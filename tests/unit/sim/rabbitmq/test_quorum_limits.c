@@ -1,4 +1,5 @@
 /* Tests a quorum queue's length limit and TTL, and the size of its log, disk usage and memory. */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_three(const char *queue, const char *client)

@@ -1,4 +1,5 @@
 /* The append only log: what is written when, how large it is, what a start makes of it. */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 #define INCR_1 "appendonly.aof.1.incr.aof"

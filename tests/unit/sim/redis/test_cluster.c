@@ -2,6 +2,7 @@
  * Tests Redis Cluster in use: cluster-aware clients and servers, manual failover, partitions,
  * restarts, spare replicas and mistakes.
  */
+/* Tier: ci, costly, cost=10. */
 #include "tests/unit/fixtures/cluster_fixture.h"
 
 static void clients_spread_their_keys_and_follow_redirects(void **unused)

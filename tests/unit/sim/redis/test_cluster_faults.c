@@ -8,6 +8,7 @@
  *
  * Usage: test_cluster_faults COUNT [FIRST] runs COUNT seeds starting at FIRST.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "sim/net/slot.h"
 #include "sim/redis/store_state.h"
 #include "tests/unit/fixtures/splitmix.h"

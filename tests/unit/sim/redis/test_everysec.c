@@ -5,6 +5,7 @@
  *
  * At each instant at_risk_power says it; at some of them the world is copied and its power cut.
  */
+/* Tier: first, persistence, slow, cost=10. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/engine/random.h"

@@ -1,4 +1,5 @@
 /* Snapshots: what is written when, how large it is, what a start makes of it. */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* --- snapshots (TRUTH redis.save-*, dirty.*, shutdown.1, flushall.1, rdb-size.1) -------------- */

@@ -3,6 +3,7 @@
  * lengths, and be torn or corrupt in the same places. tests/tools/serve/files makes redis-server
  * read them.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/real_files.h"

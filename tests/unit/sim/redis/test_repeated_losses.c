@@ -2,6 +2,7 @@
  * Tests that neither a later loss nor reading its size searches the write history. Instead of
  * measuring time, these tests plant wrong data where only such a search would look.
  */
+/* Tier: first, ledger. */
 #include "tests/unit/fixtures/loss_fixture.h"
 
 #include "sim/redis/journal/journal_state.h"

@@ -1,4 +1,5 @@
 /* The store as a process: memory, forks, eviction, start times, the admin's words. */
+/* Tier: first, cost=10. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 static int64_t used(struct world *world)

@@ -1,4 +1,5 @@
 /* Tests pipelines over a pooled and a Lettuce connection: results, errors, timeouts and faults. */
+/* Tier: ci, costly. */
 #include "sim/sim.h"
 #include "tests/unit/fixtures/build_fixture.h"
 #include "tests/unit/fixtures/dice.h"

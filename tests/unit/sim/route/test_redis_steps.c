@@ -2,6 +2,7 @@
  * Tests that a route's Redis steps keep their counters consistent and leak nothing after faults at
  * random moments.
  */
+/* Tier: ci, costly. */
 #include "sim/redis/store.h"
 #include "sim/sim.h"
 #include "tests/unit/fixtures/build_fixture.h"

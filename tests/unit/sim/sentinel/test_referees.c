@@ -7,6 +7,7 @@
  *
  * test_referees COUNT [FIRST]: so many seeds, from the first on.
  */
+/* Tier: first, failover, slow, cost=10. */
 #include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/plain_world.h"
 

@@ -2,6 +2,7 @@
  * Tests a Sentinel's replies and published events. The expected values are replies of Redis 7.0.15,
  * or come from the function of its sentinel.c that a section names.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/sentinel_fixture.h"
 
 #include "sim/net/external_ports.h"

@@ -2,6 +2,7 @@
  * Tests sentinel.conf (sentinelHandleConfiguration and rewriteConfigSentinelOption of Redis
  * 7.0.15), and what a Sentinel keeps when its process or its disk is gone.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/sentinel_fixture.h"
 
 #define MONITOR      "sentinel monitor r1 10.0.0.1 6379 2\n"

@@ -2,6 +2,7 @@
  * Tests elections and failovers, with every abort and timeout. Each section names the functions of
  * Redis 7.0.15 (sentinel.c) from which its expected values come.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/sentinel_fixture.h"
 
 #define TRY(epoch) "+new-epoch " #epoch "\n+try-failover " MASTER "\n+vote-for-leader <s1> " #epoch

@@ -2,6 +2,7 @@
  * Tests how a Sentinel monitors instances. Each section names the functions of Redis 7.0.15
  * (sentinel.c) from which its expected values come.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/sentinel_fixture.h"
 
 /* --- sentinelTimer, sentinelSendPeriodicCommands ---------------------------------------------- */

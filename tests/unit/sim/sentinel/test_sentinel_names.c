@@ -2,6 +2,7 @@
  * Tests the name that Sentinel uses for a master after a failover, what it writes to redis.conf,
  * and the events that it logs.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* Opens a master, two replicas and three Sentinels, which have all discovered each other after

@@ -1,4 +1,5 @@
 /* Tests what the ledger, the screens and `report sentinels` learn from the Sentinels. */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/sentinel_fixture.h"
 
 /* Returns the report with single spaces between its cells. */

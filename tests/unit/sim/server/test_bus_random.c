@@ -9,6 +9,7 @@
  * Usage: test_bus_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single seed, it
  * prints the commands.
  */
+/* Tier: first, chat, cost=10. */
 #define SEEDS 1
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

@@ -2,6 +2,7 @@
  * Tests a server with several calls and a cache under random faults and changes. Its counters must
  * always be consistent, and after recovery no thread may be left waiting.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"

@@ -1,4 +1,5 @@
 /* Tests reliable chat one rule at a time: stored messages, catch-up requests and resends. */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/server_fixture.h"
 
 #include "sim/client/delivery_report.h"

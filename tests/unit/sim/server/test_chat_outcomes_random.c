@@ -4,6 +4,7 @@
  *
  * Usage: test_chat_outcomes_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST.
  */
+/* Tier: first, chat. */
 #define SEEDS 50
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

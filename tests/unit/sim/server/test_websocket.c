@@ -1,6 +1,7 @@
 /*
  * WebSockets: rooms, rates, slow readers, pings, and that every delivery ends once.
  */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/server_fixture.h"
 
 /* `client` says rates and rooms; server and client are 50 ms apart. */

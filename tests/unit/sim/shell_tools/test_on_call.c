@@ -2,6 +2,7 @@
  * Tests what an on-call engineer reads: the impact on users, and the output of the machines' own
  * tools.
  */
+/* Tier: first, on-call. */
 #include "tests/unit/fixtures/plain_world.h"
 
 /* --- Downtime (the `dark` metric) ------------------------------------------------------------- */

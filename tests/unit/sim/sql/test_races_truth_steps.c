@@ -2,6 +2,7 @@
  * Tests declared tables statement by statement, with measured interleavings and with random ones.
  * The sessions belong to a paused Redis, which ignores its sockets, so the test can use them.
  */
+/* Tier: first, truth. */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include <stdio.h>

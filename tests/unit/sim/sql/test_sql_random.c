@@ -7,6 +7,7 @@
  * Usage: test_sql_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single seed, it
  * prints the commands.
  */
+/* Tier: ci, costly. */
 #define SEEDS 24
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

@@ -9,6 +9,7 @@
  * Usage: test_sql_replicas_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single
  * seed, it prints the commands.
  */
+/* Tier: ci, costly. */
 #define SEEDS 6
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"

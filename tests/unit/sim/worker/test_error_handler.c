@@ -3,6 +3,7 @@
  * acknowledged message must be processed, skipped, dead-lettered, or lost with a cause.
  * Usage: test_error_handler [COUNT [FIRST]] runs COUNT seeds starting at FIRST.
  */
+/* Tier: ci, exhaustive, slow. */
 #define SEEDS 20
 #include "tests/unit/fixtures/random_faults.h"
 

@@ -2,6 +2,7 @@
  * Tests that a worker resumes after a fault at any instant of connecting, joining, fetching and
  * committing.
  */
+/* Tier: first, slow. */
 #include "tests/unit/fixtures/plain_world.h"
 
 struct fault {

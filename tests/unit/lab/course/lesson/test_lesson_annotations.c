@@ -2,6 +2,7 @@
  * Tests the optional lines of lesson files: how they are parsed, and what `outage check` reports
  * about them.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lesson_copy.h"
 
 static struct copy copy;

@@ -1,4 +1,5 @@
 /* `outage check`: a right lesson is green, and each way to damage it is red at its place. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include <glob.h>
 
 #include "lab/base/paths/content_paths.h"

@@ -1,4 +1,5 @@
 /* Follows the topics by the main button. Only the ends of lessons are played, to keep it cheap. */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "lab/course/path/path_position.h"
 #include "tests/unit/fixtures/phone_fixture.h"

@@ -1,4 +1,5 @@
 /* Checks what follows the last topic: the takeaways as Markdown, the brief, and the incidents. */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "lab/course/path/path_position.h"
 #include "tests/unit/fixtures/progress_fixture.h"

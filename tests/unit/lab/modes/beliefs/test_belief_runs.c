@@ -2,6 +2,7 @@
  * Runs every belief. Its `expect` lines must hold, and docs/beliefs.md and its Korean twin must
  * have today's figures. OUTAGE_GOLDEN=update writes both pages again.
  */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/view/button_row.h"

@@ -1,4 +1,5 @@
 /* Tests design briefs, driven only by keys and starting from the home screen. */
+/* Tier: ci, design, costly, slow, cost=10. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 

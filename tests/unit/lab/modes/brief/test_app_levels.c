@@ -1,4 +1,5 @@
 /* Plays "Grow a chat" by its keys. */
+/* Tier: first, design, slow. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 

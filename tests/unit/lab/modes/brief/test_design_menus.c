@@ -2,6 +2,7 @@
  * Tests that a brief accepts everything that its menus offer, and that the menus can build each of
  * its passing designs. No trial runs here, because `outage check` verifies those designs.
  */
+/* Tier: ci, design, costly, slow, cost=10. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 
 #include "lab/app/open/open.h"

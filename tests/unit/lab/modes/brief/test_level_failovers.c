@@ -1,5 +1,6 @@
 /* Checks that a level's replay names each failover, on a tiny system whose three tiers fail over.
  */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/small_data_fixture.h"
 

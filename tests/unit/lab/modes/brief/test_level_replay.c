@@ -1,4 +1,5 @@
 /* Plays a level's tests in time slices, as the real screen does, and in --plain and as JSON. */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/golden_canvas.h"
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/play_plain.h"

@@ -1,4 +1,5 @@
 /* Checks what a level shows about its tests: their figures, scales and traffic. */
+/* Tier: first, design, slow. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/golden_canvas.h"
 #include "tests/unit/fixtures/main_path_fixture.h"

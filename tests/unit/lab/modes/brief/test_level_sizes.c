@@ -1,4 +1,5 @@
 /* Draws the runs, the lists and the ending of "Grow a chat" on every size of screen. */
+/* Tier: ci, design, exhaustive, slow. */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/golden_canvas.h"
 #include "tests/unit/fixtures/main_path_fixture.h"

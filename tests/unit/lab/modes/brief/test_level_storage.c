@@ -1,4 +1,5 @@
 /* Checks that no level's design, pass or hint is lost to a replay, a kill or another window. */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/small_data_fixture.h"
 
 #include "lab/course/path/path_brief.h"

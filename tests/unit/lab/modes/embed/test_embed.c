@@ -1,4 +1,5 @@
 /* Tests the embedded picture, which plays automatically in a small frame, pauses and restarts. */
+/* Tier: ci, costly. */
 #include "lab/app/input/mouse.h"
 #include "tests/unit/fixtures/host_fixture.h"
 

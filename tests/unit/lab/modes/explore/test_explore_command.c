@@ -2,6 +2,7 @@
  * Tests `outage explore` and `outage check` from a shell: tables, JSON, --plain and mistakes in a
  * file.
  */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/command_line.h"
 
 /* The lines that follow this world start at line 5. */

@@ -2,6 +2,7 @@
  * Tests how Explore handles keys, clicks and taps, following docs/using.md and
  * docs/reference/screen.md.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include <sys/resource.h>
 #ifdef __GLIBC__
 #include <malloc.h>

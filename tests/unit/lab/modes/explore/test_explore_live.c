@@ -2,6 +2,7 @@
  * Tests the clock, charts, captions, roles and repairs of Explore, mostly in user-written
  * experiments.
  */
+/* Tier: first, topic, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 

@@ -4,6 +4,7 @@
  * The test writes each script itself, so it shares nothing with the code that runs a row.
  * Usage: test_explore_random [SEEDS [FIRST_SEED]]
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"

@@ -2,6 +2,7 @@
  * Tests that the built-in experiments fit every screen size in both languages, and that no screen
  * has too many words.
  */
+/* Tier: ci, exhaustive, slow, cost=20. */
 #include <ctype.h>
 
 #include "tests/unit/fixtures/dice.h"

@@ -7,6 +7,7 @@
  * OUTAGE_PRINT_STATES=1, the test only prints states of the core topics as arguments of `outage
  * explore`.
  */
+/* Tier: first, topic. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -2,6 +2,7 @@
  * Tests the list of lessons by book chapter on the home screen, in a meeting's agenda and in line
  * mode.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/sample_book_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"

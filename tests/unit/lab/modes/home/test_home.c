@@ -2,6 +2,7 @@
  * Tests the home screen: the lessons by topic, their progress, and the card that previews the
  * selected lesson.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/lesson_folder.h"
 

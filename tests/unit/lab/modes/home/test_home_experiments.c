@@ -1,6 +1,7 @@
 /*
  * Tests the core topics on the home screen: their cards and their rows.
  */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/course/experiment/tradeoffs.h"

@@ -2,6 +2,7 @@
  * Tests the screen of a chat room: which members received a message, the path that it took, and why
  * the others did not receive it.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/inspector_fixture.h"
 
 #include "lab/app/history/rooms.h"

@@ -1,4 +1,5 @@
 /* Tests the code view, WRONG in the status bar, and editing a route with the keyboard. */
+/* Tier: ci, costly, slow. */
 #include "lab/pictures/picture.h"
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"

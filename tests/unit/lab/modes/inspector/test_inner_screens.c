@@ -2,6 +2,7 @@
  * Tests the inspector: its tabs, the Overview, the write trace, and that every tab fits every
  * screen size.
  */
+/* Tier: ci, exhaustive, slow. */
 #include "lab/app/history/ladders.h"
 #include "lab/app/input/mouse.h"
 #include "tests/unit/fixtures/inspector_fixture.h"

@@ -1,6 +1,7 @@
 /*
  * Tests that nothing reveals the answer to the second lesson's numeric question before the guess.
  */
+/* Tier: first, slow, cost=10. */
 #include "tests/unit/fixtures/live_fixture.h"
 
 #include <fcntl.h>

@@ -1,4 +1,5 @@
 /* Moving through a lesson: steps, acts, several people, map questions and the sandbox. */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/flow_steps.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

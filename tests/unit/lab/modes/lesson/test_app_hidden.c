@@ -3,6 +3,7 @@
  *
  * test_app_hidden [LESSONS]: so many, from the first on.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/live_fixture.h"
 
 #include <ctype.h>

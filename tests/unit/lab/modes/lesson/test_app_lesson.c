@@ -1,5 +1,6 @@
 /* Guess, Watch and the result. The lesson has none of the optional lines, so it shows the defaults.
  * Its power is cut at 10 s and returns at 12 s, and about 5,000 orders are lost. */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/lesson_folder.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests keyboard navigation between the steps after Watch, and replays in Fix that use a lesson's
  * own picture.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

@@ -1,4 +1,5 @@
 /* What somebody does who sees the lab for the first time. */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include <stdlib.h>

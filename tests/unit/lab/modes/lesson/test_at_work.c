@@ -2,6 +2,7 @@
  * Tests the At work step: its code blocks, its layout at every size, and the Markdown that it
  * saves.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

@@ -2,6 +2,7 @@
  *
  * A copy whose components and variants have names that sound like metrics must then give the same
  * styles and verdicts, because no screen may take a meaning from a name that a user chose. */
+/* Tier: ci, exhaustive, slow, cost=20. */
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/lesson_renaming.h"
 #include "tests/unit/fixtures/number_checks.h"

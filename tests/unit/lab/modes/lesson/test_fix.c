@@ -1,4 +1,5 @@
 /* Tests the Fix step with key presses on the skeleton lesson. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/fix_skeleton.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 

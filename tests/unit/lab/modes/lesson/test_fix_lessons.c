@@ -3,6 +3,7 @@
  * table is then used to check --plain and tests/modes/lesson_fixes/fixes.tsv, so that no change is
  * simulated twice.
  */
+/* Tier: ci, exhaustive, slow, cost=20. */
 #include <ctype.h>
 
 #include "lab/app/view/live_layout.h"

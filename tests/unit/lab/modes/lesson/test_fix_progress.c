@@ -1,6 +1,7 @@
 /*
  * Tests what the Fix step saves, and the same step in --plain mode, which shares the saved changes.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/fix_skeleton.h"
 #include "tests/unit/fixtures/play_plain.h"
 #include "tests/unit/fixtures/progress_fixture.h"

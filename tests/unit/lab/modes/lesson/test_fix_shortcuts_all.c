@@ -2,6 +2,7 @@
  * Tries the useless and the honest changes of tests/modes/lesson_fixes/shortcuts.tsv in every
  * lesson. An argument names another file in that format, and prints each row's text.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "lab/course/lesson/reading.h"
 #include "tests/unit/fixtures/fix_shortcuts_fixture.h"
 

@@ -1,4 +1,5 @@
 /* Guess waits for an answer, and a question's picture and large number agree with its text. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 

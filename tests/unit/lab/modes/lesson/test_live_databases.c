@@ -2,6 +2,7 @@
  * Tests that the pictures of lessons 15 to 17 show the system's numbers and do not reveal the
  * answer before a guess.
  */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

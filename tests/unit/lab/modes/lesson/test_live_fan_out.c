@@ -2,6 +2,7 @@
  * Tests that the fan-out picture shows the measured cost of a post and of a read, and a consumer's
  * backlog.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_picture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

@@ -1,6 +1,7 @@
 /*
  * Tests that the pictures of polling, push and chat servers show each state of lessons 10 and 11.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/network_pictures.h"
 
 enum { TAXI_LESSON = 10, SECOND_SERVER = 11 };

@@ -1,4 +1,5 @@
 /* Tests that the pictures of lessons 9 to 12 agree with the metrics. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/network_pictures.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests that the picture of lesson 18 shows the system's numbers and does not reveal the answer
  * before a guess.
  */
+/* Tier: ci, costly, slow, cost=10. */
 #include "tests/unit/fixtures/live_fixture.h"
 
 enum { STORM = 18 };

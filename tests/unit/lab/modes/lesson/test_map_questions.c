@@ -1,4 +1,5 @@
 /* Tests `map` questions, which only users' lessons ask, with the lesson in fixtures/views_data. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

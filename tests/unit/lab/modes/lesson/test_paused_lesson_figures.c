@@ -2,6 +2,7 @@
  * Tests the numbers on a paused lesson's screens by comparing each with a copy of the world in
  * which the fault is actually injected.
  */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/why_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"

@@ -2,6 +2,7 @@
  * Tests that Home and two lessons can be used with taps alone. test_nothing_cut checks the tap
  * targets of all lessons.
  */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 

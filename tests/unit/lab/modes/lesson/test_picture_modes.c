@@ -1,4 +1,5 @@
 /* Tests the lessons' pictures with callouts, in comparison with a baseline, and before a guess. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/picture_checks.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

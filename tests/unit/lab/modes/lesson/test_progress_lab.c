@@ -1,4 +1,5 @@
 /* The lab keeps what is done in a lesson, and goes on with it at its next start. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/flow_steps.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 

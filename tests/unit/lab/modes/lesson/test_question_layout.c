@@ -2,6 +2,7 @@
  * Tests that every question is shown in full, with its own facts and hints, even on the smallest
  * screens.
  */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/lesson_film.h"
 #include "tests/unit/fixtures/lesson_folder.h"
 

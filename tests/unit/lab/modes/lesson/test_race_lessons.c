@@ -2,6 +2,7 @@
  * Tests the lessons about race conditions at 80x24: their code notation, the lines that decide the
  * outcome, and their trade-offs.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

@@ -1,3 +1,4 @@
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/scenario_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/why_checks.h"

@@ -1,4 +1,5 @@
 /* Tests pasting chat logs from video call programs into each field of a meeting. */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/messenger/paste_preview.h"

@@ -1,4 +1,5 @@
 /* A meeting's agenda, clock, notes, takeaways and homework. */
+/* Tier: ci, meeting, costly, slow, cost=10. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 static void wait_ms(struct lab *lab, uint64_t ms)

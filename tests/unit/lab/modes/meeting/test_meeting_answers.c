@@ -1,4 +1,5 @@
 /* Tests that a member's question selects its run, its fix and its conclusion. */
+/* Tier: ci, meeting, costly, slow, cost=10. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

@@ -1,4 +1,5 @@
 /* Tests that a question keeps its words, and that an answer plays only its own run. */
+/* Tier: first, meeting. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"

@@ -2,6 +2,7 @@
  * Tests that a meeting starts each topic with its tour, offers Explore after Watch, and records the
  * comparison tables in its notes.
  */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

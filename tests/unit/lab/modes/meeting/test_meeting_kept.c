@@ -1,4 +1,5 @@
 /* A meeting that is killed at any moment, on a full disk, in two labs at once: nothing is lost. */
+/* Tier: ci, meeting, costly, slow, cost=10. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/progress_disk.h"
 #include "tests/unit/fixtures/sample_book_fixture.h"

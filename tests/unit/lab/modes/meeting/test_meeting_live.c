@@ -1,4 +1,5 @@
 /* Tests the meetings that run on a core topic's live system. */
+/* Tier: ci, meeting, costly, slow, cost=10. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

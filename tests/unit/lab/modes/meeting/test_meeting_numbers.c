@@ -1,4 +1,5 @@
 /* Tests that a meeting keeps the numbers that the group typed, and the answer for them. */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

@@ -1,4 +1,5 @@
 /* Tests that the planner asks where it is unsure, and that no question disappears. */
+/* Tier: first, meeting. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"

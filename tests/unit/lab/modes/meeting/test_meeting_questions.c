@@ -1,4 +1,5 @@
 /* Tests that a meeting starts from the group's questions and ends with their answers. */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

@@ -1,4 +1,5 @@
 /* The two rounds of a group's guesses: when they differ, what is stored, and what stays hidden. */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/course/lesson/annotations.h"

@@ -2,6 +2,7 @@
  * Tests how a meeting's summary is shown, saved, copied and replayed, including summaries of older
  * records.
  */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests a meeting on a group's four topics, from the plan to the notes, and the state that survives
  * a reload.
  */
+/* Tier: ci, meeting, costly, slow, cost=10. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

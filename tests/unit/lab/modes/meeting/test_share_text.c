@@ -1,4 +1,5 @@
 /* Tests the links to meetings and incidents, and the result lines that come back through a chat. */
+/* Tier: ci, meeting, costly, slow. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

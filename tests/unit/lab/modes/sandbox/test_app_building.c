@@ -1,4 +1,5 @@
 /* Tests building a world with keys: adding, editing, undoing, restarting and saving. */
+/* Tier: ci, building, slow. */
 #include "tests/unit/fixtures/menu_fixture.h"
 
 #include <dirent.h>

@@ -1,4 +1,5 @@
 /* The sandbox's main paths need no typing: settings, traffic and suggestions. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/menu_fixture.h"
 
 #include "lab/app/model/variants.h"

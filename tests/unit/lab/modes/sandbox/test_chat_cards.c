@@ -1,4 +1,5 @@
 /* Plays the faults of `./check chat` on examples/chat/chat.lab, and reads the sandbox's cards. */
+/* Tier: first, chat, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -1,4 +1,5 @@
 /* Builds chats with the sandbox's menus, and checks what their users receive. */
+/* Tier: ci, building, slow. */
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

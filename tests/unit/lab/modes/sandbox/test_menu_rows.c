@@ -1,4 +1,5 @@
 /* Chooses random rows of the menus in the ready-made systems, also while a component is down. */
+/* Tier: ci, building, slow. */
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

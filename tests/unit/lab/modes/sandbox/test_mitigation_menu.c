@@ -1,4 +1,5 @@
 /* Tests the Mitigations tab, what the picture and `m` show of a mitigation, and the fault menu. */
+/* Tier: ci, building, slow. */
 #include "tests/unit/fixtures/menu_fixture.h"
 
 #include "lab/app/snapshot/snapshot.h"

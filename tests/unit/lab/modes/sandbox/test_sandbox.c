@@ -1,4 +1,5 @@
 /* Tests the sandbox: its list of worlds, fault keys, panels, event log and screen sizes. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/section_gaps.h"
 
 #include "lab/app/building/panel.h"

@@ -1,4 +1,5 @@
 /* Tests that the sandbox's diagram names jobs and hosts, and keeps its layout through faults. */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"

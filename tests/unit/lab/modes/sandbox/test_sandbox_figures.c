@@ -2,6 +2,7 @@
  * Tests the sandbox's numbers: the result of each fault, the labels of metrics, and the amount of
  * text on the screen.
  */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include <ctype.h>

@@ -1,4 +1,5 @@
 /* Tests the sandbox's list of worlds: its topics, and how each world looks when it is opened. */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -1,4 +1,5 @@
 /* Uses the sandbox by taps alone, at the sizes of phones. */
+/* Tier: ci, costly, slow. */
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 

@@ -1,4 +1,5 @@
 /* Tests how the sandbox opens and draws a system: its picture, its boxes and its SPOF marks. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_fixture.h"
 
 #include "lab/app/commands/command.h"

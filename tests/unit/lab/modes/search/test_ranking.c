@@ -1,6 +1,7 @@
 /*
  * Tests that a search for a question in the user's own words ranks its topic and its answer first.
  */
+/* Tier: ci, review, slow. */
 #include "tests/unit/fixtures/misses_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

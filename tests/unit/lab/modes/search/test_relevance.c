@@ -1,4 +1,5 @@
 /* Tests which questions the planner offers, and when it preselects the first. */
+/* Tier: first, meeting. */
 #include "tests/unit/fixtures/misses_fixture.h"
 
 #include "lab/course/path/home_faq.h"

@@ -1,4 +1,5 @@
 /* Tests search: whole-word matching, common terms in both languages, and the results screen. */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/course/path/home_experiments.h"

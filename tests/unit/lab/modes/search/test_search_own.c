@@ -1,4 +1,5 @@
 /* Tests that search, `outage help` and the planner use the files of a user's own content. */
+/* Tier: ci, exhaustive, slow. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/modes/meeting/answers.h"

@@ -1,4 +1,5 @@
 /* Tests that pasted error messages find their content, and that search.yaml files are checked. */
+/* Tier: ci, exhaustive. */
 #include "tests/unit/fixtures/chat_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests a chat with stored messages: the picture `phones`, the status bar, the inspector and the
  * menu.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
 #include "tests/unit/fixtures/menu_fixture.h"

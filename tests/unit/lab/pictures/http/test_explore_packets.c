@@ -1,4 +1,5 @@
 /* Tests Explore's waterfall and ladder against the packets and the latencies of their runs. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char keep_alive[] =

@@ -2,6 +2,7 @@
  * Tests what the diagram and its caption show about a running system, and the order of the
  * selection.
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

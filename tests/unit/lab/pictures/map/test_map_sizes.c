@@ -2,6 +2,7 @@
  * Draws random systems with faults at random sizes, and checks that nothing is truncated, the
  * selection is visible, and the caption fits.
  */
+/* Tier: ci, exhaustive. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 

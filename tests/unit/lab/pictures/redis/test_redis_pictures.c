@@ -1,4 +1,5 @@
 /* Tests the pictures of lessons 1 to 6 before, during and after each fault, at several sizes. */
+/* Tier: ci, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

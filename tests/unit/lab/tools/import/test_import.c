@@ -1,6 +1,7 @@
 /*
  * A redis.conf becomes a world: what is taken, what is left out and why, what is refused and where.
  */
+/* Tier: first, import, smoke. */
 #include "lab/tools/import/formats/redis/conf.h"
 #include "sim/engine/random.h"
 #include "tests/unit/fixtures/import_fixture.h"

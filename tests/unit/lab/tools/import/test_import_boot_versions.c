@@ -2,6 +2,7 @@
  * Tests that the import takes the Spring Boot version and the options of Lettuce and Redisson into
  * account.
  */
+/* Tier: ci, import, slow. */
 #include "tests/unit/fixtures/example_fixture.h"
 
 #define BOOT(version) "plugins { id 'org.springframework.boot' version '" version "' }\n"

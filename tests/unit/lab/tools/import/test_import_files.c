@@ -2,6 +2,7 @@
  * Tests importing haproxy.cfg and Compose files as worlds: which values are used, what is omitted
  * and why, and that the generated client gets responses.
  */
+/* Tier: first, import, smoke. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 /* --- haproxy.cfg --------------------------------------------------------------------------------

@@ -2,6 +2,7 @@
  * Tests that an imported project gets the values that Compose, Spring Boot and Kubernetes would
  * use.
  */
+/* Tier: ci, import. */
 #include "tests/unit/fixtures/example_fixture.h"
 
 #define APP     "services:\n  app:\n    build: .\n    ports: ['80:8080']\n"

@@ -1,4 +1,5 @@
 /* The import reads container settings as Compose and Kubernetes do, or names the line. */
+/* Tier: ci, import. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define UNREADABLE "was not understood, so the model"

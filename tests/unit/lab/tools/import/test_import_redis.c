@@ -2,6 +2,7 @@
  * Tests importing every form of Redis configuration: old setting names, values that are not
  * simulated, included files, command lines, CONFIG GET output and sentinel.conf.
  */
+/* Tier: first, import, smoke. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define NOT_SIMULATED "is not supported; "

@@ -1,4 +1,5 @@
 /* Tests which Redis an imported app uses for what, and the settings that its code gives each. */
+/* Tier: ci, import. */
 #include "tests/unit/fixtures/example_fixture.h"
 
 #define JAVA   "src/main/java/A.java"

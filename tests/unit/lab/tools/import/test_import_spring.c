@@ -1,6 +1,7 @@
 /*
  * Tests that an imported Spring app gets the defaults and properties of its clients and listeners.
  */
+/* Tier: first, import, smoke. */
 #include "tests/unit/fixtures/example_fixture.h"
 
 static struct example examples[] = {

@@ -2,6 +2,7 @@
  * Tests that the files in tests/tools/import become the systems that they describe, by checking the
  * values, a run and the output of `run_spof`.
  */
+/* Tier: ci, import. */
 #include "tests/unit/fixtures/import_fixture.h"
 
 /* Imports a file and stores the world in my.lab and in `output`. */

@@ -1,4 +1,5 @@
 /* Tests how the limits of a chart follow from a series of finished searches. */
+/* Tier: first, analysis, smoke. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

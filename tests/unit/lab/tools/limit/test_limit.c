@@ -2,6 +2,7 @@
  * Tests the search for a limit: its goals, the load that it raises, its errors, and that the number
  * of cores does not change the result.
  */
+/* Tier: ci, analysis, slow, cost=10. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

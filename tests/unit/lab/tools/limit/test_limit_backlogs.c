@@ -2,6 +2,7 @@
  * Tests that a load fails if a relay, a replica or a listener falls behind, and that the search
  * names the cause.
  */
+/* Tier: ci, analysis, slow. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

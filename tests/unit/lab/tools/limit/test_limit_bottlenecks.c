@@ -2,6 +2,7 @@
  * Tests that a bottleneck is identified by raising its setting, that metrics are reported if no
  * setting helps, and recovery after an overload.
  */
+/* Tier: ci, analysis, slow. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

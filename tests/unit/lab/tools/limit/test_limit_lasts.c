@@ -1,6 +1,7 @@
 /*
  * Tests that a reported limit passes with every seed, and that no resource runs out at that load.
  */
+/* Tier: ci, analysis, slow. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

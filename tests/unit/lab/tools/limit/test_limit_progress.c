@@ -1,4 +1,5 @@
 /* Tests the early answers of a search: its provisional range, its progress line and --headline. */
+/* Tier: first, analysis, smoke. */
 #include <fcntl.h>
 #include <sys/ioctl.h>
 

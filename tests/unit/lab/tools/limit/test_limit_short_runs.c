@@ -2,6 +2,7 @@
  * Tests that short runs and estimates of the limit save work under a high load, but that full runs
  * decide the result.
  */
+/* Tier: ci, analysis, slow, cost=10. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,7 @@
 /*
  * Tests how individual facts change a review. Each test adds its facts before it runs the review.
  */
+/* Tier: first, review, smoke. */
 #include "lab/tools/import/common/kinds.h"
 #include "lab/tools/review/report.h"
 #include "tests/unit/fixtures/import_fixture.h"

@@ -2,6 +2,7 @@
  * Tests the fault proxy in front of a real server socket: the effect of each fault on both ends,
  * and the proxy's limits.
  */
+/* Tier: ci, serve. */
 #include "tests/unit/fixtures/fault_proxy_fixture.h"
 
 #include <stdlib.h>

@@ -2,6 +2,7 @@
  * Tests that on platforms without sockets (macOS and the browser) nothing offers `serve`, and that
  * typing it explains why.
  */
+/* Tier: ci, serve. */
 #include <unistd.h>
 
 #include "lab/app/input/dispatch.h"

@@ -2,6 +2,7 @@
  * Tests the layer between real apps and the simulation: parsing bytes into requests, and pacing
  * simulated time to the wall clock.
  */
+/* Tier: first, serve, smoke. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

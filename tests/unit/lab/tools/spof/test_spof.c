@@ -1,5 +1,6 @@
 /* Each part is taken away in a run of its own: what is a part, what counts, what brings nothing
  * back. */
+/* Tier: ci, analysis, slow, cost=10. */
 #include "lab/base/errors.h"
 #include "lab/output/report/spof.h"
 #include "tests/unit/fixtures/session_fixture.h"

@@ -2,6 +2,7 @@
  * Tests that a sweep gives the same output lines however it is parallelized, sharded and merged,
  * and the same runs as `outage run`.
  */
+/* Tier: first, analysis, smoke. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

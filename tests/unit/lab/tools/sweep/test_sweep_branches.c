@@ -2,6 +2,7 @@
  * Tests that sweep runs which continue from a copied world give the same results as separate runs
  * from 0 s, for generated scripts and settings, on any number of threads and in any shard.
  */
+/* Tier: ci, analysis, slow, cost=10. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,6 +2,7 @@
  * Tests when the AOF is written and fsynced, as in flushAppendOnlyFile of Redis 7.0.15.
  * In the file, SELECT 0 takes 23 bytes, and SET a 1 takes 27.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #define NO_SPACE "Error writing to the AOF file: No space left on device"

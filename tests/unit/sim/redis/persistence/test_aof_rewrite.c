@@ -3,6 +3,7 @@
  * startAppendOnly and stopAppendOnly of Redis 7.0.15. A line of the manifest takes 44 bytes. An RDB
  * base takes 89 bytes, 5 more for a database, and 5 for each key like a=1.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #define STARTED     "Background append only file rewriting started by pid ????"

@@ -1,4 +1,5 @@
 /* Tests the paths, modes and formats of Redis's files, and changes to them while it runs. */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #include "sim/redis/persistence/data_files.h"

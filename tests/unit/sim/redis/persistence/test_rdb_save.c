@@ -2,6 +2,7 @@
  * Tests SAVE, BGSAVE and the forked child against rdb.c and childinfo.c of Redis 7.0.15.
  * A snapshot takes 89 bytes, 5 more for a database, and 5 for each key like a=1.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #include "sim/redis/store_state.h"

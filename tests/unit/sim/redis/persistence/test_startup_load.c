@@ -1,6 +1,7 @@
 /*
  * Tests what a start loads or refuses, against loadAppendOnlyFiles and rdbLoadRio of Redis 7.0.15.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #include "sim/redis/store_state.h"

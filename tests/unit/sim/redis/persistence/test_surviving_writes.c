@@ -2,6 +2,7 @@
  * Tests the counts of writes that a fault would lose, or has lost before the restart reveals it.
  * Each expected count follows from the numbers of writes in the test.
  */
+/* Tier: first, persistence. */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
 #include "sim/engine/schedule.h"

@@ -2,6 +2,7 @@
  * Tests REPLICAOF, WAIT, FAILOVER and the settings that reject commands. The expected values follow
  * replication.c and processCommand of Redis 7.0.15.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/replication_fixture.h"
 
 #include "sim/net/external_ports.h"

@@ -2,6 +2,7 @@
  * Tests a replica's link: the handshake, timeouts, and the choice between a partial and a full
  * resynchronization. The expected values follow replication.c of Redis 7.0.15.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/replication_fixture.h"
 
 /* syncWithMaster needs one round trip each for TCP, PING, both REPLCONFs, and PSYNC. */

@@ -2,6 +2,7 @@
  * Tests how a replica replaces its data with a snapshot that it has received. The expected values
  * follow readSyncBulkPayload of Redis 7.0.15.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/replication_fixture.h"
 
 /* Ends when b begins to load 20 MB, which takes its slow CPU about 3.4 s. */

@@ -2,6 +2,7 @@
  * Tests the replication stream, its backlog, and how INFO and `report replication` show them. The
  * expected values follow replication.c and genRedisInfoString of Redis 7.0.15.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/replication_fixture.h"
 
 #include "sim/net/bus_message.h"

@@ -2,6 +2,7 @@
  * Tests a full synchronization, from the master's fork to the last byte, and the failures of
  * each step. The expected values follow replication.c of Redis 7.0.15.
  */
+/* Tier: first, failover. */
 #include "tests/unit/fixtures/replication_fixture.h"
 
 #include "sim/redis/persistence/aof_files.h"

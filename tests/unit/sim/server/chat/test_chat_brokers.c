@@ -1,4 +1,5 @@
 /* Tests RabbitMQ and Kafka as the bus of a chat server (docs/reference/chat.md). */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/chat_server_fixture.h"
 
 #include "sim/kafka/broker.h"

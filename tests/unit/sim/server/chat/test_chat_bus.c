@@ -1,5 +1,6 @@
 /* Tests a chat server's bus settings, and its subscription to Redis, directly or through Sentinel.
  */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/chat_server_fixture.h"
 
 #include "sim/net/resp.h"

@@ -1,5 +1,6 @@
 /* Tests what a server does for each WebSocket: pings, compression, positions and stored messages.
  */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/chat_server_fixture.h"
 
 #include "sim/sql/history.h"

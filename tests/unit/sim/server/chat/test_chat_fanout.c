@@ -1,4 +1,5 @@
 /* Tests how a server writes a message to its room, and how it treats a user who stops reading. */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/chat_server_fixture.h"
 
 static bool is_seated(const struct world *world, uint32_t user)

@@ -1,4 +1,5 @@
 /* Tests Spring's STOMP pools, the cache of its simple broker and the limits of a session. */
+/* Tier: first, chat. */
 #include "tests/unit/fixtures/chat_server_fixture.h"
 
 /* --- Pools ------------------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
  * Tests design briefs: how a brief is parsed, what a design may not change, and what the trials
  * find.
  */
+/* Tier: first, design. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,5 @@
 /* Tests that a brief blames a chat's downtime on offline users only if they were offline. */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/modes/brief/rules/brief.h"

@@ -1,4 +1,5 @@
 /* Tests the format of a brief with levels: its template, its rules, and the mistakes it reports. */
+/* Tier: first, design. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

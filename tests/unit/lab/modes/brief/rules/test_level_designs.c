@@ -4,6 +4,7 @@
  * OUTAGE_HINTED_DESIGNS=50 also follows the hints from that many random designs, and
  * OUTAGE_ALL_DESIGNS=1 runs every combination of each level, the passing ones with three seeds.
  */
+/* Tier: ci, design, costly, slow. */
 #include "tests/unit/fixtures/chat_levels_fixture.h"
 
 #include <stdlib.h>

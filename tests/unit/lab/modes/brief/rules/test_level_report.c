@@ -1,4 +1,5 @@
 /* Checks the figures, causes and reviews of a few designs of "Grow a chat". */
+/* Tier: first, design. */
 #include "tests/unit/fixtures/chat_levels_fixture.h"
 
 #define LEVEL_4 "sockets,threads,aof,autostart,bus,fetch,second,move,heartbeat"

@@ -2,6 +2,7 @@
  * Varies every solution of "Grow a chat" by each change that its level knows, and requires a
  * declared cause with a component for every goal that then fails, at any level.
  */
+/* Tier: ci, design, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/chat_levels_fixture.h"
 
 static void every_failed_goal_has_a_cause(void **state)

@@ -1,4 +1,5 @@
 /* Tests "Fix it now", the load keys, and the repair of any fault by key. */
+/* Tier: first, topic. */
 #include "lab/modes/explore/fixes/fixes.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"

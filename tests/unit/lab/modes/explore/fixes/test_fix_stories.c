@@ -1,4 +1,5 @@
 /* Plays each core topic's story of "Fix it now" at 80x24, with keys that the screen shows. */
+/* Tier: ci, costly, slow. */
 #include "lab/modes/explore/fixes/fixes.h"
 #include "tests/unit/fixtures/live_screen_checks.h"
 

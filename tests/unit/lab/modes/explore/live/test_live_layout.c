@@ -1,4 +1,5 @@
 /* Tests the order in which the live screen gives up rows, and every timed experiment's layout. */
+/* Tier: ci, exhaustive. */
 #include <glob.h>
 
 #include "tests/unit/fixtures/live_screen_checks.h"

@@ -1,4 +1,5 @@
 /* Tests the stepper tables of lessons 19 to 21, including the rows that no tour reaches. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/race_fixture.h"
 
 struct expected_row {

@@ -1,4 +1,5 @@
 /* Tests how the stepper handles keys, clicks and taps, following docs/reference/races.md. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/race_fixture.h"
 

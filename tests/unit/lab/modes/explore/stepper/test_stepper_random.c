@@ -4,6 +4,7 @@
  * each order that is played with the keys.
  * Usage: test_stepper_random [COUNT [FIRST_SEED]]
  */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/race_fixture.h"
 

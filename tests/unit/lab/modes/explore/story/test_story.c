@@ -1,4 +1,5 @@
 /* Plays and checks a story's guess, outage, decision and takeaways on a tiny shop. */
+/* Tier: first, topic. */
 #include "lab/course/experiment/check.h"
 #include "lab/modes/explore/story/story.h"
 #include "tests/unit/fixtures/tiny_features.h"

@@ -1,4 +1,5 @@
 /* Plays the story of every topic in lessons/order, and adds a topic without any code. */
+/* Tier: ci, exhaustive, slow, cost=20. */
 #include "tests/unit/fixtures/live_screen_checks.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/shell.h"

@@ -2,6 +2,7 @@
  * Tests several trade-off questions in one experiment, numeric input, and recommendations that
  * depend on the table's cells.
  */
+/* Tier: ci, costly, slow. */
 #include "lab/main/page_bridge.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/explore_fixture.h"

@@ -2,6 +2,7 @@
  * Tests the trade-off table and the scenes: their lines in an experiment file, their keys and their
  * screens.
  */
+/* Tier: first, topic. */
 #include "lab/course/experiment/check.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/main/page_bridge.h"

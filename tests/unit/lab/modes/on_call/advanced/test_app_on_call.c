@@ -2,6 +2,7 @@
  * Tests the on-call screens by keys, from the page to the retrospective, and that no earlier screen
  * reveals the cause.
  */
+/* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/modes/on_call/advanced/on_call.h"

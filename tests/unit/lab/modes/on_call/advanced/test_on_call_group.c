@@ -2,6 +2,7 @@
  * Tests playing an incident as a group, by pasting chat logs from video call programs into each
  * field.
  */
+/* Tier: ci, on-call, costly, slow. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/oncall_fixture.h"
 

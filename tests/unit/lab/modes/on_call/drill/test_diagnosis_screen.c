@@ -1,4 +1,5 @@
 /* Plays the six incidents on their screen with the main button alone, in the order of the path. */
+/* Tier: ci, on-call, costly, slow, cost=10. */
 #include "tests/unit/fixtures/host_fixture.h"
 
 #include "tests/unit/fixtures/phone_fixture.h"

@@ -1,4 +1,5 @@
 /* Plays the drills on their screen, by keyboard and by touch, and follows the ways to them. */
+/* Tier: first, drill. */
 #include "tests/unit/fixtures/host_fixture.h"
 
 #include "tests/unit/fixtures/phone_fixture.h"

@@ -1,4 +1,5 @@
 /* Tests that drills and incidents report a result that a full disk could not store. */
+/* Tier: ci, costly. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "tests/unit/fixtures/oncall_fixture.h"

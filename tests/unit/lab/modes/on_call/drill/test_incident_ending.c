@@ -1,4 +1,5 @@
 /* Answers an incident's question on screen with each of its choices, before and after the test. */
+/* Tier: first, on-call. */
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/small_data_fixture.h"
 

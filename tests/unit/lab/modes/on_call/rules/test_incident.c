@@ -2,6 +2,7 @@
  * Tests incidents: how they are parsed, what the learner gets to see, and how the alternative
  * responses are evaluated.
  */
+/* Tier: first, on-call. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include <sys/stat.h>

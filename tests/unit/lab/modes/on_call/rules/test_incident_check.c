@@ -2,6 +2,7 @@
  * Tests `outage check` on incidents. The skeleton passes, and each kind of damage is reported at
  * its position.
  */
+/* Tier: ci, on-call, costly, slow, cost=10. */
 #include "tests/unit/fixtures/lesson_folder.h"
 
 #include "lab/modes/on_call/rules/authoring.h"

@@ -2,6 +2,7 @@
  * Tests an on-call session from the page to the retrospective: a correct response, a wrong one, and
  * the time that each command takes.
  */
+/* Tier: ci, on-call, costly, slow, cost=10. */
 #include "tests/unit/fixtures/shell.h"
 
 #include "tests/unit/fixtures/oncall_fixture.h"

@@ -2,6 +2,7 @@
  * Tests that no command, completion or inspection reveals an incident's cause before the
  * retrospective.
  */
+/* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/session/language/commands.h"

@@ -4,6 +4,7 @@
  * With incident folders as arguments, it instead plays each from its hints, and types every
  * response. That takes minutes for all the built-in incidents.
  */
+/* Tier: first, on-call. */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/modes/on_call/rules/play/hints.h"

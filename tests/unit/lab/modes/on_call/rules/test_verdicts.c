@@ -1,4 +1,5 @@
 /* Tries the loopholes of a verdict: making the work cheaper, and diluting the failures. */
+/* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/verdict_fixture.h"
 
 static void simulated_costs_cannot_be_changed(void **state)

@@ -1,4 +1,5 @@
 /* Tries doing nothing, switching things off and waiting in every built-in incident. */
+/* Tier: ci, on-call, costly, slow, cost=10. */
 #include "tests/unit/fixtures/verdict_fixture.h"
 
 #include <glob.h>

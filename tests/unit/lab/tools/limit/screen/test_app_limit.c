@@ -2,6 +2,7 @@
  * Tests the screen that finds the limit: guesses, the runs of the search, the bottleneck and the
  * next bottleneck.
  */
+/* Tier: ci, analysis, slow. */
 #include "tests/unit/fixtures/chat_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -1,4 +1,5 @@
 /* Tests that opening a project's folder lists its findings, and that a finding can be replayed. */
+/* Tier: ci, import, review. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/import_fixture.h"
 

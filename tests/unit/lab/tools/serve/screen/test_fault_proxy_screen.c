@@ -2,6 +2,7 @@
  * Tests that the fault proxy's screen injects faults on key presses and shows how long each
  * connection has waited.
  */
+/* Tier: ci, serve. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/fault_proxy_fixture.h"
 

@@ -2,6 +2,7 @@
  * Tests the screen of `outage serve`: the guess before the first fault, and the Redis keys that the
  * fault loses.
  */
+/* Tier: ci, serve. */
 #include "sim/net/redis_string.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "lab/app/commands/command.h"

@@ -1,4 +1,5 @@
 /* Tests the drills that hide their cause: what they reveal, their clock, and their verdicts. */
+/* Tier: first, on-call, slow, cost=10. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/modes/on_call/rules/drill/diagnosis.h"

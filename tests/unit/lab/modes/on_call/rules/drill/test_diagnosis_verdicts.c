@@ -1,4 +1,5 @@
 /* Tests that the chat's six incidents judge a change alike, and say what it has done. */
+/* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/modes/on_call/rules/drill/record.h"

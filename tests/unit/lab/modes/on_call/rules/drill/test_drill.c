@@ -1,4 +1,5 @@
 /* Tests the drill engine: guidance, time, undo, invalid files, and seeded random command lines. */
+/* Tier: first, drill. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include <unistd.h>

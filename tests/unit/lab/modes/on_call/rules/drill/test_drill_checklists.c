@@ -1,4 +1,5 @@
 /* Types each drill's own checklists into that drill, which must accept every step and pass. */
+/* Tier: first, drill. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/modes/on_call/rules/drill/state.h"
