@@ -20,8 +20,6 @@ enum status {
 int batch_run(int argc, char **argv, enum language language);
 int batch_kinds(int argc, char **argv, enum language language);
 int batch_rules(int argc, char **argv, enum language language);
-int batch_sweep(int argc, char **argv, enum language language);
-int batch_merge(int argc, char **argv, enum language language);
 
 /* From here on a crash is a sentence and STATUS_DEFECT. */
 void batch_guard(void);

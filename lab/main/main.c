@@ -22,6 +22,7 @@
 #include "lab/modes/on_call/rules/seal.h"
 #include "lab/tools/limit/report.h"
 #include "lab/tools/spof/worst_case.h"
+#include "lab/tools/sweep/sweep.h"
 #include "lab/base/paths/address.h"
 #include "lab/main/progress.h"
 

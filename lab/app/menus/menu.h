@@ -14,11 +14,7 @@ void menu_open_add(struct model *model);
 void menu_open_settings(struct model *model);
 /* Lists the usual values of one setting.  If there are none, it opens the prompt with `set`. */
 void menu_open_setting(struct model *model, const char *key);
-/* Scales the load of the selected client, or of the one nearest to the selection. */
-void menu_open_traffic(struct model *model);
-bool menu_has_traffic(const struct model *model);
 void menu_open_faults(struct model *model);
-void menu_open_save(struct model *model, bool leaving);
 
 struct brief;
 

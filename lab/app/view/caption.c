@@ -9,8 +9,7 @@
 
 #define RECENT_LOSS_NS (60 * SECOND_NS)
 
-#define TR(en, ko)       tr(frame->model->language, en, ko)
-#define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
+#define SAY(en, ko, ...) frame_context_print(frame, tr(frame->model->language, en, ko), __VA_ARGS__)
 
 const char *caption_name_unit(enum caption_unit unit, int64_t count, enum language language)
 {
@@ -41,7 +40,7 @@ static bool caption_hides_service(const struct system_status *status)
 static const char *caption_describe_stranded(struct frame_context *frame, int64_t count)
 {
     if (count == 1)
-        return TR("One user is stranded on a dead connection.",
+        return tr(frame->model->language, "One user is stranded on a dead connection.",
                   "사용자 1명이 연결이 끊긴 줄 모르고 기다립니다.");
     return SAY("%s users are stranded on dead connections.",
                "사용자 %s명이 연결이 끊긴 줄 모르고 기다립니다.",
@@ -76,28 +75,35 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
     for (uint32_t i = 0; i < snapshot->part_count; i++)
         has_client = has_client || part_is_user(&snapshot->parts[i]);
     if (!look_has_process(snapshot))
-        return TR("The system has no components yet.", "아직 구성 요소가 없습니다.");
+        return tr(frame->model->language, "The system has no components yet.",
+                  "아직 구성 요소가 없습니다.");
     if (!has_client)
-        return TR("The system has no client, so it gets no traffic.",
+        return tr(frame->model->language, "The system has no client, so it gets no traffic.",
                   "클라이언트가 없어 트래픽이 들어오지 않습니다.");
     if (caption_hides_service(status))
-        return TR("The system is running.", "시스템이 실행 중입니다.");
+        return tr(frame->model->language, "The system is running.", "시스템이 실행 중입니다.");
     if (status->response == STATUS_RESPONDING && status_is_wrong(status))
-        return TR("Requests are succeeding, but some data is wrong.",
+        return tr(frame->model->language, "Requests are succeeding, but some data is wrong.",
                   "요청은 성공하지만 데이터 정합성이 깨졌습니다.");
     if (status->response == STATUS_RESPONDING && unit == CAPTION_ORDERS)
-        return TR("Orders are succeeding.", "주문이 처리되고 있습니다.");
+        return tr(frame->model->language, "Orders are succeeding.", "주문이 처리되고 있습니다.");
     if (status->response == STATUS_RESPONDING && unit == CAPTION_MESSAGES)
-        return TR("Messages are being delivered.", "메시지가 전달되고 있습니다.");
+        return tr(frame->model->language, "Messages are being delivered.",
+                  "메시지가 전달되고 있습니다.");
     if (status->response == STATUS_IDLE && unit == CAPTION_MESSAGES)
-        return TR("The users are connected.", "사용자들이 접속만 유지하고 있습니다.");
+        return tr(frame->model->language, "The users are connected.",
+                  "사용자들이 접속만 유지하고 있습니다.");
     if (status->response == STATUS_RESPONDING)
-        return TR("Requests are succeeding.", "요청이 정상적으로 처리되고 있습니다.");
+        return tr(frame->model->language, "Requests are succeeding.",
+                  "요청이 정상적으로 처리되고 있습니다.");
     if (snapshot->now_ns == 0)
-        return TR("The system is ready to run.", "시스템을 실행할 준비가 되었습니다.");
+        return tr(frame->model->language, "The system is ready to run.",
+                  "시스템을 실행할 준비가 되었습니다.");
     return status->response == STATUS_IDLE
-               ? TR("No requests are in flight.", "진행 중인 요청이 없습니다.")
-               : TR("The first requests are in flight.", "첫 요청이 응답을 기다리고 있습니다.");
+               ? tr(frame->model->language, "No requests are in flight.",
+                    "진행 중인 요청이 없습니다.")
+               : tr(frame->model->language, "The first requests are in flight.",
+                    "첫 요청이 응답을 기다리고 있습니다.");
 }
 
 /* --- The clients ------------------------------------------------------------------------------ */
@@ -140,7 +146,8 @@ static const char *caption_describe_offline_users(struct frame_context *frame,
     if (2 * client->facts.stranded > client->facts.offline)
         return caption_describe_stranded(frame, client->facts.stranded);
     if (client->facts.offline == 1)
-        return TR("One user is offline.", "사용자 1명이 접속하지 못했습니다.");
+        return tr(frame->model->language, "One user is offline.",
+                  "사용자 1명이 접속하지 못했습니다.");
     return SAY("%s users are offline.", "사용자 %s명이 접속하지 못했습니다.",
                frame_context_count(frame, client->facts.offline));
 }
@@ -159,13 +166,14 @@ const char *caption_describe_client(struct frame_context *frame, const struct lo
     const char *format = caption_services[client->facts.service][client->stays].in[language];
     if (frame->exploring && !client->stays && client->facts.service == SERVICE_SOME_FAIL &&
         snapshot->status.values[STATUS_THROUGHPUT] >= snapshot->status.offered)
-        format = TR("Some {1} just failed.", "방금 일부 {0}이 실패했습니다.");
+        format =
+            tr(frame->model->language, "Some {1} just failed.", "방금 일부 {0}이 실패했습니다.");
 
     if (!client->stays && client->facts.service == SERVICE_DELAYED &&
         2 * snapshot->status.values[STATUS_THROUGHPUT] < snapshot->status.offered &&
         client == look_user(snapshot))
-        format =
-            TR("Most {1} are waiting for a response.", "대부분의 {0}이 응답을 기다리고 있습니다.");
+        format = tr(frame->model->language, "Most {1} are waiting for a response.",
+                    "대부분의 {0}이 응답을 기다리고 있습니다.");
 
     char sentence[LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(sentence), format, caption_name_unit(unit, 1, language),
@@ -208,7 +216,8 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
         }
     if (affected < clients && named == affected)
         caption_append(frame, &line, columns,
-                       TR("Other clients are being served.", "다른 클라이언트는 정상입니다."));
+                       tr(frame->model->language, "Other clients are being served.",
+                          "다른 클라이언트는 정상입니다."));
     return line;
 }
 
@@ -231,10 +240,10 @@ static const char *caption_describe_backlog(struct frame_context *frame,
     }
 
     if (!is_consumed)
-        return TR("Requests succeed, but no message is being processed.",
+        return tr(frame->model->language, "Requests succeed, but no message is being processed.",
                   "요청은 성공하지만 메시지는 하나도 처리되지 않습니다.");
     if (oldest_ns < (int64_t)SECOND_NS)
-        return TR("Requests succeed, but their messages are piling up.",
+        return tr(frame->model->language, "Requests succeed, but their messages are piling up.",
                   "요청은 성공하지만 메시지가 밀려 있습니다.");
     return SAY("Requests succeed, but messages wait for up to %d s.",
                "요청은 성공하지만 메시지가 최대 %d초 밀려 있습니다.",
@@ -255,16 +264,19 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
 
     const bool is_shown = !caption_hides_service(status);
     if (is_shown && (status->is_down || status->response > STATUS_RESPONDING))
-        return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
+        return tr(frame->model->language, "Clients are getting no response.",
+                  "클라이언트가 응답을 받지 못하고 있습니다.");
     if (is_shown && status->response == STATUS_RESPONDING && status->requests.dead_broker)
-        return TR("Requests succeed, but their messages do not reach the broker.",
+        return tr(frame->model->language,
+                  "Requests succeed, but their messages do not reach the broker.",
                   "요청은 성공하지만 메시지는 브로커에 도착하지 않습니다.");
     if (is_shown && !status->hidden[STATUS_LOST] && status->response == STATUS_RESPONDING &&
         status->writes.lost > status_ago(snapshot, SECOND_NS)->writes.lost)
-        return TR("Clients see no errors, but data is being lost.",
+        return tr(frame->model->language, "Clients see no errors, but data is being lost.",
                   "에러는 없지만 데이터가 유실되고 있습니다.");
     if (is_shown && (uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
-        return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
+        return tr(frame->model->language, "The p99 latency is above 200 ms.",
+                  "p99 지연 시간이 200 ms를 넘습니다.");
     if (is_shown && status->response == STATUS_RESPONDING && status->sent &&
         root_cause_has_any_backlog(snapshot))
         return caption_describe_backlog(frame, snapshot);
@@ -342,9 +354,9 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
     const struct explanation explanation = explanation_make(frame, side, client);
     const char *broken = caption_list_broken(frame, &explanation, columns);
     if (client && root_cause_has_any_backlog(snapshot))
-        caption_append(
-            frame, &broken, columns,
-            TR("Messages are waiting to be processed.", "처리되지 않은 메시지가 밀려 있습니다."));
+        caption_append(frame, &broken, columns,
+                       tr(frame->model->language, "Messages are waiting to be processed.",
+                          "처리되지 않은 메시지가 밀려 있습니다."));
 
     struct system_caption caption = {broken, effect};
     if (!*broken)

@@ -24,28 +24,6 @@ int picture_guess_rows(struct frame_context *frame, const struct canvas *canvas,
 /* Whether there are two cases whose pictures differ at most in their running numbers. */
 bool picture_cases_look_alike(struct frame_context *frame);
 
-/* --- Why -------------------------------------------------------------------------------------- */
-
-struct picture_callout {
-    const char *variant; /* The case's name in the world file.  NULL or "" names no case. */
-    const char *target;  /* A component, or a part of this view in views.def. */
-    const char *text;    /* It may have the styles of lesson prose. */
-};
-
-struct callout_layout {
-    int rows;
-    bool all_found; /* A callout whose target is not found is still listed below the picture. */
-};
-
-/* Draws the cases that the callouts name, or all cases if they name none.  Everything that no
- * callout points at is grey, except red.  With a `count` of 0, the picture keeps its colors. */
-struct callout_layout picture_draw_callouts(struct frame_context *frame, struct canvas *canvas,
-                                            struct rect area,
-                                            const struct picture_callout *callouts, int count);
-struct callout_layout picture_callout_rows(struct frame_context *frame, const struct canvas *canvas,
-                                           struct rect area, const struct picture_callout *callouts,
-                                           int count);
-
 /* --- Fix -------------------------------------------------------------------------------------- */
 
 /* Draws one case of `frame` against the same case of `baseline`, which is "No change" at the

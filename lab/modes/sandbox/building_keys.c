@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/menus/menu.h"
+#include "lab/modes/sandbox/menu.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
 #include "lab/tui/canvas/canvas.h"

@@ -13,4 +13,9 @@ const char *menu_get_button_label(const struct model *model);
 /* Returns whether the selected row has commands that the user may edit before they run. */
 bool menu_has_commands(const struct model *model);
 
+/* Scales the load of the selected client, or of the one nearest to the selection. */
+void menu_open_traffic(struct model *model);
+bool menu_has_traffic(const struct model *model);
+void menu_open_save(struct model *model, bool leaving);
+
 #endif

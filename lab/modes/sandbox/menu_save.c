@@ -2,7 +2,7 @@
  * Fills the menu that saves the sandbox's system. It also opens when the user leaves unsaved work.
  */
 #include "lab/app/commands/command.h"
-#include "lab/app/menus/menu.h"
+#include "lab/modes/sandbox/menu.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "lab/app/input/prompt.h"
-#include "lab/app/menus/menu.h"
+#include "lab/modes/sandbox/menu.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/world_edit/edit.h"

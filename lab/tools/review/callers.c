@@ -3,7 +3,6 @@
  * confirm that.
  */
 #include "lab/base/words/words.h"
-#include "lab/tools/import/project/spring/runtime.h"
 #include "lab/tools/review/search.h"
 #include "sim/outbound/lettuce.h"
 #include "sim/server/http/calls.h"

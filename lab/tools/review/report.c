@@ -49,8 +49,9 @@ static void omitted_write(struct writer *writer, const struct review_finding *fi
                           uint32_t shown_count)
 {
     if (finding->kind == FINDING_STAYS_DOWN && finding->evidence_count > shown_count)
-        report_printf(writer, ITEM, "     ", "%s",
-                      TR("(--all lists more)", "(나머지는 --all 참고)"));
+        report_printf(
+            writer, ITEM, "     ", "%s",
+            tr(writer->review->options.language, "(--all lists more)", "(나머지는 --all 참고)"));
 }
 
 static void fix_write(struct writer *writer, const struct review_finding *finding,
@@ -61,8 +62,10 @@ static void fix_write(struct writer *writer, const struct review_finding *findin
                 "   %s: ", review_fix_label(finding, fix, writer->review->options.language));
     report_printf(writer, ITEM, label, "%s%s%s", writer->is_markdown ? label : "", fix->change,
                   fix->result);
-    report_printf(writer, ITEM, "     ", TR("Precondition: %s Risk: %s", "전제: %s 위험: %s"),
-                  fix->precondition, fix->risk);
+    report_printf(
+        writer, ITEM, "     ",
+        tr(writer->review->options.language, "Precondition: %s Risk: %s", "전제: %s 위험: %s"),
+        fix->precondition, fix->risk);
 }
 
 /* Commands are never wrapped, so that they can be copied. */
@@ -118,7 +121,7 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t positi
             fix_write(writer, finding, &finding->fixes[i]);
     if (finding->lesson)
         fprintf(writer->out, writer->is_markdown ? "- %s `outage %s`\n" : "   %s outage %s\n",
-                TR("Lesson:", "강의:"), finding->lesson);
+                tr(writer->review->options.language, "Lesson:", "강의:"), finding->lesson);
 }
 
 /* Without a measured CPU time, a capacity would only reflect the assumptions. */

@@ -87,7 +87,8 @@ void report_names(struct writer *writer, const char *label, const struct variabl
          shown_count++)
         text_printf(&text, "%s%s", shown_count > 0 ? ", " : "", names->rows[shown_count].name);
     if (shown_count < names->count)
-        text_printf(&text, TR(" and %u more", " 외 %u개"), names->count - shown_count);
+        text_printf(&text, tr(writer->review->options.language, " and %u more", " 외 %u개"),
+                    names->count - shown_count);
     if (names->count > 0)
         report_printf(writer, ITEM, "", "%s: %s", label, list);
 }

@@ -6,8 +6,6 @@
 
 #include "lab/tools/review/review.h"
 
-#define TR(en, ko) tr(writer->review->options.language, en, ko)
-
 enum { LINE_BYTES = 4096, COLUMNS_MIN = 40, COLUMNS_DEFAULT = 80, CELLS_MAX = 100 };
 enum { LINES_MAX = 30, FINDINGS_SHOWN = 3, ALL = UINT16_MAX };
 enum block { HEADING, PARAGRAPH, ITEM };

@@ -18,6 +18,9 @@
 #include "lab/session/snapshot/impact.h"
 #include "lab/tools/import/common/facts.h"
 
+/* Translates a text for the `review` in scope. */
+#define TR(en, ko) tr(review->options.language, en, ko)
+
 #define REVIEW_TEXT_BYTES     720
 #define REVIEW_EVIDENCE_MAX   10
 #define REVIEW_FIXES_MAX      4

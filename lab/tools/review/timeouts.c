@@ -4,7 +4,6 @@
  */
 
 #include "lab/base/words/words.h"
-#include "lab/tools/import/project/spring/runtime.h"
 #include "lab/tools/review/search.h"
 #include "sim/server/http/calls.h"
 #include "sim/server/server.h"

@@ -156,4 +156,8 @@ void sweep_tally_add(struct sweep_tally *tally, const struct sweep_columns *colu
 /* Prints a summary of each kind of failure, and returns the exit status. */
 int sweep_tally_print(const struct sweep_tally *tally, const struct sweep_output *output);
 
+/* These are the two subcommands. Each returns the exit status. */
+int batch_sweep(int argc, char **argv, enum language language);
+int batch_merge(int argc, char **argv, enum language language);
+
 #endif

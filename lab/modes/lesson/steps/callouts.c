@@ -1,4 +1,6 @@
 /* Draws a picture with callouts, which go below its boxes, or between its rows if it is a list. */
+#include "lab/modes/lesson/steps/callouts.h"
+
 #include <string.h>
 
 #include "lab/app/model/variants.h"

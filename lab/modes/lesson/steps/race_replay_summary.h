@@ -6,7 +6,7 @@
 #ifndef LAB_MODES_LESSON_STEPS_RACE_REPLAY_SUMMARY_H
 #define LAB_MODES_LESSON_STEPS_RACE_REPLAY_SUMMARY_H
 
-#include "lab/app/view/picture_modes.h"
+#include "lab/modes/lesson/steps/callouts.h"
 #include "lab/session/race_replay/race_replay.h"
 
 struct race_summary {

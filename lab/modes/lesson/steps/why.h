@@ -2,7 +2,7 @@
 #ifndef LAB_MODES_LESSON_STEPS_WHY_H
 #define LAB_MODES_LESSON_STEPS_WHY_H
 
-#include "lab/app/view/picture_modes.h"
+#include "lab/modes/lesson/steps/callouts.h"
 #include "lab/modes/lesson/steps/charts.h"
 #include "lab/modes/lesson/steps/pager.h"
 

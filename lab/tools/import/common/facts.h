@@ -18,6 +18,10 @@ struct source_line {
 /* The component that represents the HTTP services whose address is unknown. */
 #define EXTERNAL_API "external-api"
 
+/* This stands for a call without a timeout. It reaches a world only if an app turns off its Redis
+ * timeout, for which no parameter has a value. */
+#define NO_TIMEOUT_NS (3600 * SECOND_NS)
+
 /* Besides these keys, a fact can have the name of a parameter. */
 /* The component's declaration. The text names its software. */
 #define FACT_COMPONENT "component"

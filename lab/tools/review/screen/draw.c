@@ -5,16 +5,14 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/view/live.h"
 
-#define TR(en, ko) tr(model->language, en, ko)
-
 static void append_fix(struct text *to, const struct model *model,
                        const struct review_finding *finding, const struct review_fix *fix)
 {
     text_printf(to, fix->is_recommended ? "\n" UI_GOOD_BOLD("%s:") : "\n" UI_MUTED("%s:"),
                 review_fix_label(finding, fix, model->language));
     text_printf(to, " " UI_CODE("%s") "%s\n" UI_MUTED("%s") " %s " UI_MUTED("%s") " %s",
-                fix->change, fix->result, TR("Precondition:", "전제:"), fix->precondition,
-                TR("Risk:", "위험:"), fix->risk);
+                fix->change, fix->result, tr(model->language, "Precondition:", "전제:"),
+                fix->precondition, tr(model->language, "Risk:", "위험:"), fix->risk);
 }
 
 void project_view_describe(struct text *to, const struct model *model,
@@ -44,7 +42,8 @@ void project_view_describe(struct text *to, const struct model *model,
     if (finding->remark[0])
         text_printf(to, "\n%s", finding->remark);
     if (is_full && finding->lesson)
-        text_printf(to, "\n" UI_MUTED("%s") " outage %s", TR("Lesson:", "강의:"), finding->lesson);
+        text_printf(to, "\n" UI_MUTED("%s") " outage %s", tr(model->language, "Lesson:", "강의:"),
+                    finding->lesson);
 }
 
 static void list_draw(const struct model *model, struct canvas *canvas, struct rect area)
@@ -88,12 +87,13 @@ static void selection_draw(const struct model *model, struct canvas *canvas, str
     project_view_describe(&TEXT_CLEARED(text), model, finding, fits);
     int rows = ui_min(room, ui_paragraph_rows(area.columns, text));
     ui_paragraph(canvas, live_take_rows(&area, rows), 0, STYLE_TEXT, text);
-    struct ui_button button = {"Enter", TR("Replay this failure", "이 장애 재현"), .primary = true,
-                               .padded = canvas->large};
+    struct ui_button button = {"Enter", tr(model->language, "Replay this failure", "이 장애 재현"),
+                               .primary = true, .padded = canvas->large};
     int row = area.row + 1 + canvas->large;
     int column = finding->script ? ui_button(canvas, row, area.column, &button) + 2 : area.column;
-    button = (struct ui_button){"i", TR("All evidence and fixes", "근거와 해결책 전체 보기"),
-                                .padded = canvas->large};
+    button = (struct ui_button){
+        "i", tr(model->language, "All evidence and fixes", "근거와 해결책 전체 보기"),
+        .padded = canvas->large};
     if (!fits)
         ui_button(canvas, row, column, &button);
 }
@@ -106,25 +106,29 @@ static const char *format_review_summary(struct frame_context *frame,
     if (!view->is_search_done)
         return frame_context_print(
             frame,
-            TR(UI_STRONG("%s") " Runs: %u of %u.\nEach fault is injected into each component, and "
+            tr(model->language,
+               UI_STRONG("%s") " Runs: %u of %u.\nEach fault is injected into each component, and "
                                "fixes are simulated for what breaks.",
                UI_STRONG("%s") " 실행: %u/%u회\n구성 요소마다 장애를 주입하고, 문제가 생기면 "
                                "해결책도 시뮬레이션합니다."),
-            task_is_on(model) ? TR("Simulating faults.", "장애를 시뮬레이션하는 중입니다.")
-                              : TR("The search is paused.", "탐색을 중단했습니다."),
+            task_is_on(model)
+                ? tr(model->language, "Simulating faults.", "장애를 시뮬레이션하는 중입니다.")
+                : tr(model->language, "The search is paused.", "탐색을 중단했습니다."),
             review->runs_done, review->runs_planned);
     const char *result =
         review->error_message[0]
             ? review->error_message
             : frame_context_print(frame,
-                                  TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
+                                  tr(model->language,
+                                     UI_STRONG("Findings: %u.") " Simulated faults: %u.",
                                      UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개."),
                                   review->finding_count, review->faults_tried);
     return frame_context_print(
         frame,
-        TR("%s Press " UI_YOU("a") " to read " UI_WARN("%u assumption%s") ".\n%s",
+        tr(model->language, "%s Press " UI_YOU("a") " to read " UI_WARN("%u assumption%s") ".\n%s",
            "%s " UI_WARN("가정 %u개%s") "는 " UI_YOU("a") " 키로 확인하세요.\n%s"),
-        result, review->assumptions.count, TR(review->assumptions.count == 1 ? "" : "s", ""),
+        result, review->assumptions.count,
+        tr(model->language, review->assumptions.count == 1 ? "" : "s", ""),
         review_scope(model->language));
 }
 
@@ -141,9 +145,9 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
     static struct frame_context frame; /* It is too large for the web page's stack. */
     const struct project_view *view = project_view_of(model);
     frame_context_init(&frame, model);
-    struct rect body =
-        page_header(canvas, &(struct page_header){.title = TR("Review", "프로젝트 검토"),
-                                                  .note = header_note(&frame, view)});
+    struct rect body = page_header(
+        canvas, &(struct page_header){.title = tr(model->language, "Review", "프로젝트 검토"),
+                                      .note = header_note(&frame, view)});
     if (!view->review)
         return;
     live_take_last_rows(&body, live_foot_rows(model, canvas));

@@ -12,7 +12,6 @@
 #include "lab/base/files/alloc.h"
 #include "lab/tui/ui/text.h"
 
-#define TR(en, ko) tr(model->language, en, ko)
 #define LEAD_IN_NS (2 * SECOND_NS) /* A replay shows the healthy system for this long. */
 
 static bool has_findings(const struct model *model)
@@ -47,7 +46,8 @@ static void replay_finding(struct model *model)
     const struct review_finding *finding = &view->review->findings[view->cursor];
     if (!finding->script)
         model_tell(model, "%s",
-                   TR("This finding comes from the files alone, so it has no replay.",
+                   tr(model->language,
+                      "This finding comes from the files alone, so it has no replay.",
                       "이 항목은 파일만 읽고 찾은 것이어서 재현할 시뮬레이션이 없습니다."));
     if (!finding->script || !open_world(model, finding->script))
         return;
@@ -57,7 +57,7 @@ static void replay_finding(struct model *model)
     drive_play(model, true);
     drive_skip(model, REVIEW_FAULT_AT_NS - LEAD_IN_NS);
     if (!model->message[0])
-        model_tell(model, TR("At %d s: %s.", "%d초 시점에 주입합니다(%s)."),
+        model_tell(model, tr(model->language, "At %d s: %s.", "%d초 시점에 주입합니다(%s)."),
                    (int)(REVIEW_FAULT_AT_NS / SECOND_NS), finding->title);
 }
 
@@ -82,7 +82,8 @@ static void search_end(struct model *model, void *state, enum task_outcome outco
     if (view->cursor >= review->finding_count)
         view->cursor = 0;
     if (number > review->finding_count) {
-        model_tell(model, TR("There is no finding %u.", "%u번 항목은 없습니다."), number);
+        model_tell(model, tr(model->language, "There is no finding %u.", "%u번 항목은 없습니다."),
+                   number);
     } else if (number > 0) {
         view->cursor = number - 1;
         replay_finding(model);
@@ -163,19 +164,21 @@ static void show_assumptions(struct model *model)
     const struct {
         const char *heading;
         const struct variables *names;
-    } lists[] = {
-        {TR("Deployment", "배포 구성"), &review->facts.deployment},
-        {TR("Others (outage review --file)", "다른 배포 구성(outage review --file)"),
-         &review->facts.other_deployments},
-        {TR("Not matched to sources, so reviewed less", "소스를 찾지 못해 일부만 검토한 앱"),
-         &review->unmatched},
-        {TR("No route was read, so no requests simulated",
-            "경로를 읽지 못해 요청을 시뮬레이션하지 않은 앱"),
-         &review->unreached},
-        {TR("Assumptions", "가정"), &review->assumptions},
-        {TR("Not read", "읽지 않은 내용"), &review->facts.notes}};
+    } lists[] = {{tr(model->language, "Deployment", "배포 구성"), &review->facts.deployment},
+                 {tr(model->language, "Others (outage review --file)",
+                     "다른 배포 구성(outage review --file)"),
+                  &review->facts.other_deployments},
+                 {tr(model->language, "Not matched to sources, so reviewed less",
+                     "소스를 찾지 못해 일부만 검토한 앱"),
+                  &review->unmatched},
+                 {tr(model->language, "No route was read, so no requests simulated",
+                     "경로를 읽지 못해 요청을 시뮬레이션하지 않은 앱"),
+                  &review->unreached},
+                 {tr(model->language, "Assumptions", "가정"), &review->assumptions},
+                 {tr(model->language, "Not read", "읽지 않은 내용"), &review->facts.notes}};
     struct text to = TEXT_CLEARED(model->answer);
-    text_add(&to, TR("`outage review` prints the whole report. To correct an assumption, edit "
+    text_add(&to, tr(model->language,
+                     "`outage review` prints the whole report. To correct an assumption, edit "
                      "outage.lab in the project folder.\n",
                      "전체 보고서는 `outage review`로 출력합니다. 틀린 가정은 프로젝트 폴더의 "
                      "outage.lab에서 고칠 수 있습니다.\n"));
@@ -185,7 +188,7 @@ static void show_assumptions(struct model *model)
         for (uint32_t i = 0; i < lists[list].names->count; i++)
             text_printf(&to, "- %s\n", lists[list].names->rows[i].name);
     }
-    show_overlay(model, TR("Assumptions", "가정"));
+    show_overlay(model, tr(model->language, "Assumptions", "가정"));
 }
 
 static void show_details(struct model *model)

@@ -11,8 +11,6 @@
 #include "lab/app/view/phone_controls.h"
 #include "lab/pictures/map/map.h"
 
-#define TR(en, ko) tr(frame->model->language, en, ko)
-
 enum { FAULT_COLUMNS = 13, MAX_NAME_COLUMNS = 24, WORDS_BYTES = 500 };
 
 static const char *format_availability(struct frame_context *frame, uint64_t availability)
@@ -67,13 +65,14 @@ static void table_draw(struct frame_context *frame, struct canvas *canvas, struc
 {
     const struct spof *spof = singles_of(frame->model)->spof;
     int count = (int)spof->count, cursor = (int)singles_of(frame->model)->cursor;
-    int name_columns = ui_width(TR("Component", "구성 요소")), end = area.column + area.columns - 2;
+    int name_columns = ui_width(tr(frame->model->language, "Component", "구성 요소")),
+        end = area.column + area.columns - 2;
     for (int i = 0; i < count; i++)
         name_columns =
             ui_max(name_columns, ui_min(ui_width(spof->parts[i].name), MAX_NAME_COLUMNS));
-    const char *availability =
-        frame_context_print(frame, TR("Availability, last %d s", "가용성(마지막 %d초)"),
-                            (int)(SPOF_GOES_ON_NS / SECOND_NS));
+    const char *availability = frame_context_print(
+        frame, tr(frame->model->language, "Availability, last %d s", "가용성(마지막 %d초)"),
+        (int)(SPOF_GOES_ON_NS / SECOND_NS));
     int fault_column = area.column + 4 + name_columns,
         availability_end = fault_column + FAULT_COLUMNS + ui_width(availability),
         slices_column = availability_end + 8;
@@ -82,14 +81,16 @@ static void table_draw(struct frame_context *frame, struct canvas *canvas, struc
     bool shows_reason = end - reason_column >= 36;
     int visible = ui_min(count, area.rows - 1),
         first = ui_max(0, ui_min(cursor - visible / 2, count - visible));
-    ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, TR("Component", "구성 요소"));
-    ui_text(canvas, area.row, fault_column, 0, STYLE_MUTED, TR("Worst fault", "최악의 장애"));
+    ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED,
+            tr(frame->model->language, "Component", "구성 요소"));
+    ui_text(canvas, area.row, fault_column, 0, STYLE_MUTED,
+            tr(frame->model->language, "Worst fault", "최악의 장애"));
     ui_right(canvas, area.row, availability_end, STYLE_MUTED, availability);
     ui_printf(canvas, area.row, slices_column, 0, STYLE_MUTED,
-              TR("Requests over %d s", "%d초 동안의 요청"),
+              tr(frame->model->language, "Requests over %d s", "%d초 동안의 요청"),
               (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS));
     ui_text(canvas, area.row, reason_column, 0, STYLE_MUTED,
-            shows_reason ? TR("Result", "결과") : NULL);
+            shows_reason ? tr(frame->model->language, "Result", "결과") : NULL);
     for (int i = first; i < first + visible; i++) {
         const struct spof_part *component = &spof->parts[i];
         int row = area.row + 1 + i - first;
@@ -117,13 +118,16 @@ static void table_draw(struct frame_context *frame, struct canvas *canvas, struc
 static const char *describe_selected_spof(struct frame_context *frame, const struct spof *spof,
                                           const struct spof_part *component)
 {
-    const char *text = frame_context_print(
-        frame, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
-        component->name, format_spof_result(frame, spof, component));
+    const char *text =
+        frame_context_print(frame,
+                            tr(frame->model->language, UI_STRONG("Without %s:") " %s.",
+                               UI_STRONG("%s 중단 시:") " %s."),
+                            component->name, format_spof_result(frame, spof, component));
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
-        text = frame_context_print(frame, "%s%s %s %s", text,
-                                   i ? "," : TR(" Availability:", " 가용성:"), spof->clients[i],
-                                   format_availability(frame, component->answered[i]));
+        text = frame_context_print(
+            frame, "%s%s %s %s", text,
+            i ? "," : tr(frame->model->language, " Availability:", " 가용성:"), spof->clients[i],
+            format_availability(frame, component->answered[i]));
     return text;
 }
 
@@ -134,7 +138,8 @@ static void summary_draw(struct frame_context *frame, struct canvas *canvas, str
     spof_sum(&TEXT(summary), spof, frame->model->language);
     const char *text = frame_context_print(
         frame,
-        TR(UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
+        tr(frame->model->language,
+           UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
                            "Availability "
                            "is measured over the last %d s of each outage.",
            UI_STRONG("%s") "\n구성 요소마다 강제 종료, 프리즈, 전원 차단을 %d초씩 주입했습니다. "
@@ -173,7 +178,8 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     frame_context_init(frame, model);
     struct rect body =
         live_header(frame, canvas,
-                    &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점"),
+                    &(struct live_header){.title = tr(frame->model->language,
+                                                      "Single points of failure", "단일 장애 지점"),
                                           .omits_clock = canvas->phone});
     if (!spof)
         return;
@@ -197,8 +203,9 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     footer.row = table.row + table.rows + 1;
     ui_paragraph(canvas, live_take_rows(&footer, 2 + canvas->large), 0, STYLE_TEXT, text);
     ui_button(canvas, footer.row + canvas->large, footer.column,
-              &(struct ui_button){.key = "Enter",
-                                  .label = TR("Replay this failure", "이 장애 재현"),
-                                  .primary = true,
-                                  .padded = canvas->large});
+              &(struct ui_button){
+                  .key = "Enter",
+                  .label = tr(frame->model->language, "Replay this failure", "이 장애 재현"),
+                  .primary = true,
+                  .padded = canvas->large});
 }

@@ -11,8 +11,6 @@
 #include "lab/tools/import/project/compose/world.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 bool host_is_loopback(const char *host)
 {
     return strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0;

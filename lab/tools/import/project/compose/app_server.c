@@ -10,7 +10,6 @@
 #include "lab/tools/import/common/project.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko)   tr(compose->import->language, en, ko)
 #define COUNT_MAX    1000U
 #define PUMA_THREADS 5U /* The default on the standard Ruby interpreter. */
 

@@ -10,8 +10,6 @@
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 struct backend {
     const char *schemes; /* A URL starts with one of these words, after `jdbc:` or `r2dbc:`. */
     const char *name;

@@ -15,7 +15,6 @@
 #include "lab/tools/import/project/compose/world.h"
 
 #define MAX_IMPORTED_CLIENTS 8u
-#define TR(en, ko)           tr(compose->import->language, en, ko)
 
 bool compose_is(const struct import *import)
 {

@@ -16,6 +16,9 @@
     16u /* Limits the definitions of one service, counting overrides and bases.                    \
          */
 
+/* Translates a text for the `compose` in scope. */
+#define TR(en, ko) tr(compose->import->language, en, ko)
+
 enum compose_service_type {
     PART_SERVER, /* Built from a Dockerfile, or an unknown image. */
     /* A data store, such as MongoDB or Elasticsearch, that is modeled as a server. */

@@ -6,8 +6,6 @@
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/compose/world.h"
 
-#define TR(en, ko) tr(app->import->language, en, ko)
-
 struct address redis_address_resolve(const struct compose_service *app, const char *host,
                                      const char *port)
 {
@@ -72,7 +70,8 @@ void redis_address_guess(const struct compose_service *app, const struct redis_b
     }
     if (best)
         import_assume(app->import,
-                      TR("The connection factory %s is assumed to take its address from %s.",
+                      tr(app->import->language,
+                         "The connection factory %s is assumed to take its address from %s.",
                          "커넥션 팩토리 %s의 주소는 %s 값이라고 가정합니다."),
                       factory->name, best->name);
 }
@@ -120,7 +119,8 @@ void redis_addresses_note_merged(const struct compose_service *app, uint32_t ser
     }
     if (server_count > 0 && count > server_count)
         import_note(app->import,
-                    TR("The properties of %s have %u Redis addresses, but the model uses only %u, "
+                    tr(app->import->language,
+                       "The properties of %s have %u Redis addresses, but the model uses only %u, "
                        "because no use of the others was found.",
                        "%s의 설정에는 Redis 주소가 %u개 있지만 나머지의 사용처를 찾지 못해 "
                        "모델에서는 %u개만 사용합니다."),

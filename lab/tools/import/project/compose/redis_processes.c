@@ -7,8 +7,6 @@
 #include "lab/tools/import/project/compose/start_script.h"
 #include "lab/tools/import/project/compose/world.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* `words` is a line of a configuration file if `prefix` is "", or a command line if it is "--". */
 static void redis_setting_scan(const struct flag *words, uint32_t count, const char *prefix,
                                const char *names, char value[REDIS_SETTING_BYTES])

@@ -9,8 +9,6 @@
 #include "lab/tools/import/project/compose/redis_addresses.h"
 #include "lab/tools/import/project/spring/clients.h"
 
-#define TR(en, ko) tr(app->import->language, en, ko)
-
 /* --- Beans --- */
 
 /* Returns the app's next bean, or NULL. `index` starts at 0. */
@@ -83,7 +81,8 @@ static const char *role_name(const struct compose_service *app, enum redis_role 
         return "Spring Session";
     if (role == ROLE_CACHE)
         return "@Cacheable";
-    return role == ROLE_DATA ? "RedisTemplate" : TR("the Redis listener", "Redis 리스너");
+    return role == ROLE_DATA ? "RedisTemplate"
+                             : tr(app->import->language, "the Redis listener", "Redis 리스너");
 }
 
 /* Gives a role to the factory that `user` gets. The rows hold all factories at this point. */
@@ -99,7 +98,8 @@ static void role_add(struct compose_service *app, enum redis_role role,
     best->roles |= role;
     if (best->factory != factory)
         import_assume(app->import,
-                      TR("%s has several Redis connection factories, and the one for %s was not "
+                      tr(app->import->language,
+                         "%s has several Redis connection factories, and the one for %s was not "
                          "determined. The model uses %s (%s:%u).",
                          "%s 앱에는 Redis 커넥션 팩토리가 여러 개 있으며 %s에 쓰이는 것을 확인하지 "
                          "못했습니다. 모델에서는 %s(%s:%u) 팩토리를 사용합니다."),
@@ -151,7 +151,8 @@ static void roles_find(struct compose_service *app)
         return;
     role_add(app, ROLE_DATA, &boot_bean);
     import_assume(app->import,
-                  TR("The address of Redisson in %s was not read, so it is assumed to use the "
+                  tr(app->import->language,
+                     "The address of Redisson in %s was not read, so it is assumed to use the "
                      "default factory's server, and any Redis that no factory uses.",
                      "%s의 Redisson 주소는 읽지 않았으므로 기본 팩토리의 서버와, 어느 팩토리도 "
                      "쓰지 않는 Redis를 사용한다고 가정합니다."),
@@ -223,7 +224,8 @@ static void factory_connect(struct compose *compose, struct compose_service *app
     if (client->service >= 0 &&
         (!address->host[0] || !compose->services[client->service].is_external))
         import_assume(app->import,
-                      TR("The connection factory %s connects to %s in the model, although no "
+                      tr(app->import->language,
+                         "The connection factory %s connects to %s in the model, although no "
                          "address in these files says so.",
                          "모델에서 커넥션 팩토리 %s의 접속 대상은 %s 서비스이지만 파일에 일치하는 "
                          "주소는 없습니다."),
@@ -269,7 +271,8 @@ void redis_factories_follow(struct compose *compose, struct compose_service *app
         const struct redis_client *client = &spring->redis[i];
         if (client->roles == 0) {
             import_note(app->import,
-                        TR("%s:%u: No use of the connection factory %s was found, so the model "
+                        tr(app->import->language,
+                           "%s:%u: No use of the connection factory %s was found, so the model "
                            "leaves it out.",
                            "%s:%u: 커넥션 팩토리 %s의 사용처를 찾지 못해 모델에서 제외했습니다."),
                         import_short_path(app->import, client->factory->source.file),
@@ -332,7 +335,8 @@ void redis_roles_assign(struct compose *compose, const struct compose_service *a
         if (!is_certain && (role == ROLE_CACHE ? spring_caches_in_redis(app)
                                                : spring_keeps_sessions_in_redis(app)))
             import_assume(app->import,
-                          TR("%s uses several Redis servers, and the one for %s was not "
+                          tr(app->import->language,
+                             "%s uses several Redis servers, and the one for %s was not "
                              "determined. The model uses %s.",
                              "%s 앱은 Redis 서버를 여러 대 사용하며 %s에 쓰이는 서버를 확인하지 "
                              "못했습니다. 모델에서는 %s 서버를 사용합니다."),
@@ -408,7 +412,8 @@ static const struct redis_bean *server_factory(const struct compose *compose,
     }
     if (count > 1)
         import_assume(app->import,
-                      TR("Several connection factories of %s connect to %s. The model gives them "
+                      tr(app->import->language,
+                         "Several connection factories of %s connect to %s. The model gives them "
                          "one database and the settings of %s.",
                          "%s 앱의 여러 커넥션 팩토리가 %s 서버에 접속합니다. 모델에서는 모두 같은 "
                          "데이터베이스와 %s의 설정을 사용합니다."),

@@ -9,8 +9,6 @@
 #include "lab/tools/import/project/compose/scrape_jobs.h"
 #include "sim/monitor/promql.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* Converts an alert name such as ShopDown to shop-down. */
 static void make_alert_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from)
 {

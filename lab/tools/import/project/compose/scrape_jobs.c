@@ -6,8 +6,6 @@
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/compose/backends.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 static const struct metric_source metric_sources[] = {
     {"redis_", "redis|valkey", 1U << PART_STORE, "redis_up"},
     {"mysql_", "mysql|mariadb", 1U << PART_MYSQL | 1U << PART_MARIADB, "mysql_up"},

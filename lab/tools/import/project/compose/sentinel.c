@@ -8,8 +8,6 @@
 #include "lab/tools/import/project/compose/world.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 struct sentinel_config {
     const struct compose_service *sentinel;
     bool has_monitor_line;

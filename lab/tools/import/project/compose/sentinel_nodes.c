@@ -6,8 +6,6 @@
 #include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/backends.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 #define SENTINEL_NODES_MAX     7U
 #define SENTINEL_NODES_ASSUMED 3U
 

@@ -10,8 +10,6 @@
 #include "lab/tools/import/project/spring/redis_startup.h"
 #include "lab/tools/import/project/spring/timeouts.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* --- Downstream calls --- */
 
 /* Sidekiq, Celery and RQ keep their jobs in Redis, so their web process writes there. */

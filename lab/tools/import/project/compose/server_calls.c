@@ -5,8 +5,6 @@
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/clients.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* How a service uses one of its dependencies. */
 enum dependency_role {
     DEPENDENCY_UNUSED,

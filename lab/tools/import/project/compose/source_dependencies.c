@@ -7,8 +7,6 @@
 #include "lab/tools/import/project/source/evidence.h"
 #include "lab/tools/import/project/spring/timeouts.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 int compose_app_at_port(const struct compose *compose, const struct compose_service *caller,
                         unsigned long port)
 {

@@ -6,8 +6,6 @@
 
 #include "lab/tools/import/project/compose/file.h"
 
-#define TR(en, ko) tr(service->import->language, en, ko)
-
 bool compose_has_data_files(const struct compose_service *service)
 {
     return service->type == PART_STORE || service->type == PART_QUEUE ||
@@ -26,7 +24,8 @@ static void mark_keys_unknown(const struct compose_service *service, const char 
                               struct source_line source, const char *name)
 {
     char key[NAME_BYTES], reason[300];
-    snprintf(reason, sizeof reason, TR("%.200s was not read", "읽지 못함: %.200s"), name);
+    snprintf(reason, sizeof reason,
+             tr(service->import->language, "%.200s was not read", "읽지 못함: %.200s"), name);
     while (text_list_next(&keys, key, sizeof key))
         import_unknown_fact(service->import, key, NULL, source, reason);
 }
@@ -67,10 +66,11 @@ static void job_queue_fact_add(const struct compose *compose, const struct compo
         }
         if (broker_count == 1 && compose_uses(worker, (uint32_t)(service - compose->services)) &&
             import_has_word(worker->command, "sidekiq|rqworker|celery"))
-            import_fact(
-                service->import, FACT_JOB_QUEUE, NULL, compose_source(compose, worker, "command"),
-                TR("%s processes background jobs and uses %s", "%s: 백그라운드 작업 처리, %s 사용"),
-                worker->name, service->name);
+            import_fact(service->import, FACT_JOB_QUEUE, NULL,
+                        compose_source(compose, worker, "command"),
+                        tr(service->import->language, "%s processes background jobs and uses %s",
+                           "%s: 백그라운드 작업 처리, %s 사용"),
+                        worker->name, service->name);
     }
 }
 
@@ -80,22 +80,28 @@ static struct fact *volume_fact_add(const struct compose_service *service, const
     char text[2 * DATA_DIRECTORY_BYTES];
     const char *template =
         volume->type == VOLUME_EMPTY_DIR
-            ? TR("{1} is on a volume that is deleted with the pod (emptyDir or ephemeral)",
+            ? tr(service->import->language,
+                 "{1} is on a volume that is deleted with the pod (emptyDir or ephemeral)",
                  "{1}: 파드와 함께 삭제되는 볼륨(emptyDir 또는 ephemeral)에 있음")
-        : volume->type == VOLUME_TMPFS ? TR("{1} is a tmpfs", "{1}: tmpfs에 있음")
+        : volume->type == VOLUME_TMPFS
+            ? tr(service->import->language, "{1} is a tmpfs", "{1}: tmpfs에 있음")
         : volume->type == VOLUME_IN_IMAGE
-            ? (service->pod ? TR("the image's anonymous volume at {1} can hide this mount, "
+            ? (service->pod ? tr(service->import->language,
+                                 "the image's anonymous volume at {1} can hide this mount, "
                                  "depending on the container runtime",
                                  "컨테이너 런타임에 따라 이미지의 익명 볼륨({1})이 이 마운트를 "
                                  "가릴 수 있음")
-                            : TR("the image's anonymous volume at {1} hides this mount",
+                            : tr(service->import->language,
+                                 "the image's anonymous volume at {1} hides this mount",
                                  "이미지의 익명 볼륨({1})이 이 마운트를 가림"))
         : service->pod
-            ? TR("{0} has no persistent volume for {1}", "{0}: {1}에 퍼시스턴트 볼륨 없음")
-            : TR("{0} has no named volume or bind mount for {1}",
+            ? tr(service->import->language, "{0} has no persistent volume for {1}",
+                 "{0}: {1}에 퍼시스턴트 볼륨 없음")
+            : tr(service->import->language, "{0} has no named volume or bind mount for {1}",
                  "{0}: {1}에 이름 있는 볼륨이나 바인드 마운트 없음");
     const char *directory =
-        volume->target[0] ? volume->target : TR("the data directory", "데이터 디렉터리");
+        volume->target[0] ? volume->target
+                          : tr(service->import->language, "the data directory", "데이터 디렉터리");
     TEXT_TEMPLATE(&TEXT_CLEARED(text), template, service->name, directory);
     struct fact *fact = import_fact(service->import, key, NULL, volume->source, "%s", text);
     fact_explain(service->import, fact, (struct source_line){0}, directory);
@@ -134,7 +140,8 @@ static void storage_facts_add(const struct compose *compose, struct compose_serv
 void compose_file_facts_add(const struct compose *compose, struct compose_service *service)
 {
     if (service->unread_definition.file) {
-        const char *name = service->pod ? TR("this patch", "이 패치") : "extends";
+        const char *name =
+            service->pod ? tr(service->import->language, "this patch", "이 패치") : "extends";
         compose_settings_unknown(service, service->unread_definition, name);
         mark_keys_unknown(service,
                           service->pod ? FACT_REPLICAS " storage livenessProbe" : "restart",
@@ -145,8 +152,9 @@ void compose_file_facts_add(const struct compose *compose, struct compose_servic
     if (service->type == PART_STORE)
         job_queue_fact_add(compose, service);
     if (service->is_unmatched)
-        import_unknown_fact(service->import, FACT_UNMATCHED, NULL, service->source,
-                            TR("its sources were not found", "소스를 찾지 못함"));
+        import_unknown_fact(
+            service->import, FACT_UNMATCHED, NULL, service->source,
+            tr(service->import->language, "its sources were not found", "소스를 찾지 못함"));
     /* The official images of databases and proxies do not read any simulated setting from an
      * environment variable. */
     if (service->unread_variables.file &&

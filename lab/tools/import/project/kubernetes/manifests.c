@@ -9,7 +9,6 @@
 #include "lab/tools/import/project/kubernetes/pod_volumes.h"
 #include "lab/tools/import/common/project.h"
 
-#define TR(en, ko)    tr(compose->import->language, en, ko)
 #define OBJECTS_MAX   2000U
 #define WORKLOADS_MAX 100U
 

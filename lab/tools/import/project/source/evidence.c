@@ -9,7 +9,6 @@
 #include "lab/tools/import/project/spring/clients.h"
 
 #define TRANSACTION_CALLS_MAX 24U
-#define TR(en, ko)            tr(compose->import->language, en, ko)
 
 /* The modules are indexed once, but the paths to a call differ from app to app. */
 static void app_select(struct spring_modules *modules, const struct spring *spring)

@@ -8,8 +8,6 @@
 #include "lab/tools/import/project/spring/jvm.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 const char *spring_value(const struct compose_service *service, const char *name,
                          char value[PROPERTY_VALUE_BYTES])
 {

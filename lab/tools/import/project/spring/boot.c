@@ -8,7 +8,6 @@
 
 #include "lab/base/files/alloc.h"
 
-#define TR(en, ko)        tr(compose->import->language, en, ko)
 #define ANY_LATER_VERSION 9999U
 #define RETRY             "spring.rabbitmq.listener.simple.retry."
 

@@ -6,8 +6,6 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/import/project/compose/redis_roles.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* The evidence for a bus, strongest first. */
 static const struct chat_bus {
     enum spring_feature listener, delivery;

@@ -10,7 +10,6 @@
 #include "lab/tools/import/project/spring/redisson.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko)    tr(compose->import->language, en, ko)
 #define READ_FROM_KEY "spring.data.redis.lettuce.read-from"
 #define KAFKA         "spring.kafka."
 #define RABBIT_PREFIX "spring.rabbitmq.listener.simple."

@@ -9,8 +9,6 @@
 #include "lab/tools/import/project/source/numbers.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(service->import->language, en, ko)
-
 #define BROKER_TYPES    "MessageBrokerRegistry|SimpleBrokerMessageHandler|SubscriptionRegistry"
 #define TRANSPORT_TYPES "WebSocketTransportRegistration|SubProtocolWebSocketHandler"
 
@@ -126,10 +124,12 @@ void code_setting_note_unread(const struct compose_service *service,
     else
         server_defaults_append(&TEXT_CLEARED(value), variables_find(&settings->values, "stack"),
                                parameter);
-    import_unknown_fact(service->import, parameter, NULL, source,
-                        TR("this value was not read", "이 값을 읽지 못함"));
+    import_unknown_fact(
+        service->import, parameter, NULL, source,
+        tr(service->import->language, "this value was not read", "이 값을 읽지 못함"));
     import_note(service->import,
-                TR("%s:%u: The value of %s could not be determined or used, so the model keeps "
+                tr(service->import->language,
+                   "%s:%u: The value of %s could not be determined or used, so the model keeps "
                    "%s=%s.",
                    "%s:%u: %s의 값을 알 수 없거나 적용할 수 없어 모델에서는 기본값(%s=%s)을 "
                    "사용합니다."),
@@ -187,13 +187,14 @@ static void code_setting_apply(const struct compose_service *service,
     case SETTING_NOT_READ:
         import_note(
             service->import,
-            TR("%s:%u: %s was not imported. Set %s= to model it.",
+            tr(service->import->language, "%s:%u: %s was not imported. Set %s= to model it.",
                "%s:%u: %s 설정은 가져오지 않았습니다. 모델에 반영하려면 %s= 값을 지정하세요."),
             file, call->source.line, setting->name, setting->parameter);
         break;
     case SETTING_NOT_SIMULATED:
         import_note(service->import,
-                    TR("%s:%u: %s is not simulated.", "%s:%u: %s 설정은 시뮬레이션하지 않습니다."),
+                    tr(service->import->language, "%s:%u: %s is not simulated.",
+                       "%s:%u: %s 설정은 시뮬레이션하지 않습니다."),
                     file, call->source.line, setting->name);
         break;
     }

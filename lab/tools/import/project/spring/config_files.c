@@ -6,7 +6,6 @@
 
 #include "lab/base/files/alloc.h"
 
-#define TR(en, ko)  tr(compose->import->language, en, ko)
 #define IMPORTS_MAX 64U
 
 void config_file_load(struct compose *compose, struct spring *spring, const char *path,

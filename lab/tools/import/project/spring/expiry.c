@@ -5,8 +5,6 @@
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 
-#define TR(en, ko) tr(service->import->language, en, ko)
-
 /* If the code has several of these, the first one here decides. */
 static const struct {
     const char *name;
@@ -86,7 +84,8 @@ static bool code_import(const struct compose_service *service, struct component_
         if (mentions->rows[i].feature == feature && strcmp(mentions->rows[i].value, written) != 0)
             import_assume_setting(
                 service->import, parameter,
-                TR("%s=%s: the code sets several values, and the model uses the one at %s:%u.",
+                tr(service->import->language,
+                   "%s=%s: the code sets several values, and the model uses the one at %s:%u.",
                    "%s=%s: 코드에서 여러 값을 설정하며 모델에서는 %s:%u의 값을 사용합니다."),
                 parameter, applied, import_short_path(service->import, best->source.file),
                 best->source.line);
@@ -133,7 +132,8 @@ void expiry_import_cache_ttl(struct compose *compose, const struct compose_servi
     if (!variables_find(&settings->values, "cache_ttl"))
         import_assume_setting(
             service->import, "cache_ttl",
-            TR("cache_ttl=0s: no time-to-live was read for %s, so its cached values are assumed "
+            tr(service->import->language,
+               "cache_ttl=0s: no time-to-live was read for %s, so its cached values are assumed "
                "never to expire.",
                "cache_ttl=0s: %s에서 읽은 time-to-live가 없으므로 캐시가 만료되지 않는다고 "
                "가정합니다."),

@@ -5,8 +5,6 @@
 #include "lab/tools/import/project/spring/config_files.h"
 #include "sim/engine/ascii.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* Returns true if this is the shared file, or a file for one of the app's active profiles. */
 static bool is_also_served(const struct spring *spring, const char *name)
 {

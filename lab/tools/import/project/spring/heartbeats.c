@@ -11,8 +11,6 @@
 #include "lab/tools/import/project/source/numbers.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 
-#define TR(en, ko) tr(service->import->language, en, ko)
-
 #define SPRING_HEARTBEAT "10s"
 #define SIMPLE_BROKER    "enableSimpleBroker SimpleBroker*"
 /* These have a setTaskScheduler of their own. */
@@ -111,7 +109,8 @@ static void heartbeats_apply_values(const struct compose_service *service,
     if (sent_ms != expected_ms)
         import_assume_setting(
             service->import, "heartbeat",
-            TR("heartbeat=%s: the model has one interval for both directions, so %s uses the "
+            tr(service->import->language,
+               "heartbeat=%s: the model has one interval for both directions, so %s uses the "
                "second value of setHeartbeatValue, which decides when it closes a silent session.",
                "heartbeat=%s: 모델은 양방향에 같은 주기를 쓰므로 %s에는 setHeartbeatValue의 두 "
                "번째 값을 적용합니다. 이 값이 응답 없는 세션을 닫는 시점을 결정합니다."),
@@ -127,7 +126,8 @@ static void heartbeats_explain_absence(const struct compose_service *service,
 
     if (sent_ms != 0 || expected_ms != 0)
         import_note(service->import,
-                    TR("%s:%u: setHeartbeatValue needs setTaskScheduler, which was not found. "
+                    tr(service->import->language,
+                       "%s:%u: setHeartbeatValue needs setTaskScheduler, which was not found. "
                        "Without it the real app does not start, and the model has heartbeat=off.",
                        "%s:%u: setHeartbeatValue에 필요한 setTaskScheduler를 찾지 못했습니다. "
                        "스케줄러가 없으면 실제 앱은 기동하지 못하며, 모델은 heartbeat=off로 "
@@ -135,7 +135,8 @@ static void heartbeats_explain_absence(const struct compose_service *service,
                     import_short_path(service->import, values.file), values.line);
     else if (spring_feature(service, FEATURE_SOCKJS).file)
         import_assume_setting(service->import, "heartbeat",
-                              TR("heartbeat=off: the broker of %s has no scheduler, and SockJS's "
+                              tr(service->import->language,
+                                 "heartbeat=off: the broker of %s has no scheduler, and SockJS's "
                                  "own heartbeats are not simulated.",
                                  "heartbeat=off: %s의 브로커에 스케줄러가 없으며, SockJS 자체의 "
                                  "하트비트는 시뮬레이션하지 않습니다."),
@@ -149,7 +150,8 @@ void heartbeats_import(const struct compose_service *service, struct component_s
     if (spring_feature(service, FEATURE_BROKER_RELAY).file) {
         component_settings_try(settings, "heartbeat", SPRING_HEARTBEAT);
         import_assume_setting(service->import, "heartbeat",
-                              TR("heartbeat=%s: %s relays heartbeats to an external broker, whose "
+                              tr(service->import->language,
+                                 "heartbeat=%s: %s relays heartbeats to an external broker, whose "
                                  "interval was not read.",
                                  "heartbeat=%s: %s 앱은 하트비트를 외부 브로커로 전달하며, 그 "
                                  "브로커의 주기는 읽지 않았습니다."),

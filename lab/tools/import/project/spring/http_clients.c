@@ -3,7 +3,6 @@
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/timeouts.h"
 
-#define TR(en, ko)    tr(compose->import->language, en, ko)
 #define BOOT_KEYS     "spring.http.client.read-timeout spring.http.clients.read-timeout"
 #define REACTIVE_KEYS "spring.http.reactiveclient.read-timeout spring.http.clients.read-timeout"
 #define FEIGN_KEY     "feign.client.config.default.read-timeout"

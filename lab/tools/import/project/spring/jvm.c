@@ -11,7 +11,6 @@
 #include "sim/server/app/jvm_options.h"
 #include "sim/server/jvm/ergonomics.h"
 
-#define TR(en, ko)           tr(compose->import->language, en, ko)
 #define MIB                  (UINT64_C(1) << 20)
 #define JVM_MIN_BYTES        (192 * MIB) /* A lower limit leaves no room for a JVM's own 92 MiB. */
 #define HEAP_ALIGNMENT_BYTES (2 * MIB)

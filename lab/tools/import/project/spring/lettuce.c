@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 /* Spring Boot 4.1 has Lettuce 7, which turns on keepalive and adaptive refresh by default. */
 static bool has_lettuce_7(const struct compose_service *service)
 {

@@ -2,7 +2,6 @@
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/project/spring/applications.h"
 
-#define TR(en, ko)     tr(compose->import->language, en, ko)
 #define APPS_ADDED_MAX 16U
 #define OTHER_SERVICES                                                                             \
     "ai|ml|llm|python|fastapi|flask|front|frontend|fe|client|node|next|mock|config|eureka"

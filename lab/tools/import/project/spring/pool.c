@@ -6,8 +6,7 @@
 
 #include "lab/tools/import/project/spring/boot.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-#define HIKARI     "spring.datasource.hikari"
+#define HIKARI "spring.datasource.hikari"
 
 static const struct {
     const char *name, *parameter;

@@ -12,8 +12,6 @@
 #include "lab/tools/import/project/spring/pool.h"
 #include "lab/tools/import/project/spring/stomp.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 #define OTHER_SERVLET_STARTERS                                                                     \
     "starter-websocket|starter.websocket|data-rest|starter-jersey|starter-web-services"
 

@@ -9,9 +9,6 @@
 #include "lab/tools/import/project/spring/jvm.h"
 #include "lab/tools/import/project/compose/world.h"
 
-/* This stands for a call without a timeout. It reaches a world only if an app turns off its Redis
- * timeout, for which no parameter has a value. */
-#define NO_TIMEOUT_NS (3600 * SECOND_NS)
 #define SPRING_SERVLET_STARTERS                                                                    \
     "starter-web'|starter-web\"|starter-web<|starter-web:|starter.web)|starter.web\n|webmvc"
 

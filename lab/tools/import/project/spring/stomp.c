@@ -10,8 +10,6 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 
-#define TR(en, ko) tr(service->import->language, en, ko)
-
 #define BOOT_SELECTS_EXECUTOR_SINCE 303U
 /* Before this version, Boot's configurer runs last, and so replaces the app's executor() too. */
 #define BOOT_KEEPS_EXECUTOR_SINCE 304U
@@ -24,11 +22,13 @@ static bool stomp_keeps_executor(const struct compose_service *service)
 static const char *stomp_remedy(const struct compose_service *service)
 {
     if (!stomp_keeps_executor(service))
-        return TR("Upgrade to Spring Boot 3.4, and give each channel its own pool with "
+        return tr(service->import->language,
+                  "Upgrade to Spring Boot 3.4, and give each channel its own pool with "
                   "registration.executor(pool)",
                   "Spring Boot 3.4로 올린 뒤 registration.executor(pool)로 채널마다 별도의 풀을 "
                   "지정하세요");
-    return TR("Give each channel its own pool with registration.executor(pool)",
+    return tr(service->import->language,
+              "Give each channel its own pool with registration.executor(pool)",
               "registration.executor(pool)로 채널마다 별도의 풀을 지정하세요");
 }
 
@@ -86,7 +86,8 @@ static void stomp_report_ignored(const struct compose_service *service, const ch
         import_fact(service->import, FACT_NO_EFFECT, parameter, setting->source, "%s",
                     setting->pool.is_explicit ? "executor()" : "taskExecutor()");
     fact_explain(service->import, fact, bean->source,
-                 TR("Spring Boot runs this STOMP channel on the app's AsyncTaskExecutor bean, and "
+                 tr(service->import->language,
+                    "Spring Boot runs this STOMP channel on the app's AsyncTaskExecutor bean, and "
                     "ignores this setting.",
                     "Spring Boot가 이 STOMP 채널을 앱의 AsyncTaskExecutor 빈에서 실행하므로 "
                     "이 설정은 무시됩니다."));
@@ -96,7 +97,8 @@ static void stomp_report_ignored(const struct compose_service *service, const ch
 static void stomp_report_selected(const struct compose_service *service, const struct mention *bean)
 {
     import_assume(service->import,
-                  TR("Spring Boot 3.3 and later run the STOMP channels of %s on its bean %s "
+                  tr(service->import->language,
+                     "Spring Boot 3.3 and later run the STOMP channels of %s on its bean %s "
                      "(%s:%u), and ignore taskExecutor(). %s.",
                      "Spring Boot 3.3부터 %s의 STOMP 채널은 %s 빈(%s:%u)에서 실행되며 "
                      "taskExecutor() 설정은 무시됩니다. %s."),
@@ -113,9 +115,11 @@ static void stomp_apply_size(const struct compose_service *service,
                      size);
     if (!size[0] || !component_settings_try(settings, parameter, size)) {
         import_unknown_fact(service->import, parameter, NULL, used->source,
-                            TR("the size of this pool was not read", "이 풀의 크기를 읽지 못함"));
+                            tr(service->import->language, "the size of this pool was not read",
+                               "이 풀의 크기를 읽지 못함"));
         import_assume_setting(service->import, parameter,
-                              TR("%s=auto: The size of this STOMP pool of %s is unknown (%s:%u), "
+                              tr(service->import->language,
+                                 "%s=auto: The size of this STOMP pool of %s is unknown (%s:%u), "
                                  "so the model uses two threads per core.",
                                  "%s=auto: %s의 STOMP 풀 크기를 알 수 없어(%s:%u) 코어당 스레드 "
                                  "2개로 가정합니다."),
@@ -126,7 +130,8 @@ static void stomp_apply_size(const struct compose_service *service,
     import_fact(service->import, parameter, NULL, used->source, "corePoolSize: %s", size);
     if (used->pool.can_grow)
         import_assume(service->import,
-                      TR("The STOMP pools of %s keep their core size and have unbounded queues. A "
+                      tr(service->import->language,
+                         "The STOMP pools of %s keep their core size and have unbounded queues. A "
                          "real pool with a full queue grows to maxPoolSize, and then rejects "
                          "messages.",
                          "%s의 STOMP 풀은 코어 크기를 유지하고 큐에 한도가 없다고 가정합니다. 실제 "
@@ -172,7 +177,8 @@ void spring_stomp_pools_import(const struct compose_service *service,
         stomp_apply_size(service, settings, "outbound_threads", &outbound);
     if (inbound.pool.is_shared && strcmp(inbound.pool.bean, outbound.pool.bean) == 0)
         import_assume(service->import,
-                      TR("Both STOMP channels of %s share the pool %s. The model gives each "
+                      tr(service->import->language,
+                         "Both STOMP channels of %s share the pool %s. The model gives each "
                          "channel a pool of that size, so the real app can be slower.",
                          "%s의 두 STOMP 채널은 %s 풀을 공유합니다. 모델에서는 채널마다 같은 크기의 "
                          "풀을 두므로 실제 앱은 더 느릴 수 있습니다."),

@@ -12,8 +12,6 @@
 #include "sim/outbound/lettuce.h"
 #include "sim/server/http/calls.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-
 unsigned mentions_count(const struct compose_service *service, enum spring_feature feature,
                         const char *file)
 {
