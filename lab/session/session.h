@@ -301,13 +301,6 @@ const char *session_older(const struct session *session);
  * hidden, or it has no value now. */
 bool session_figure(struct session *session, const char *name, struct value *value);
 
-/* Evaluates "METRIC OP VALUE ..." now, in each variant; `found` is what the worst of them has. */
-bool session_holds(struct session *session, const char *condition, bool *held, struct value *found,
-                   struct error *error);
-/* Returns whether the condition holds in one variant. `known` says whether `found` has a value. */
-bool session_holds_in(struct session *session, uint32_t variant, const char *condition_words,
-                      struct value *found, bool *known);
-
 /* When the first line was typed that changes the run; TIME_NEVER: it is the file's own so far. */
 uint64_t session_touched(const struct session *session);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/judge/condition.h"
 #include "sim/route/route.h"
 
 #define CLIENT_HOST "request-clients"
@@ -160,8 +161,7 @@ static bool add_actions_as_race_moves(struct race *race, const struct experiment
             error_set(error, ERROR_EXPLORE_LONG, 0, GROUPED(sizeof move->commands));
             return fail_at_source_line(error, action->line);
         }
-        if (move->condition &&
-            !session_holds(race->start, move->condition, &(bool){false}, &(struct value){0}, error))
+        if (move->condition && !judge_accepts(race->start, move->condition, error))
             return fail_at_source_line(error, action->line);
     }
     return true;
@@ -176,7 +176,7 @@ static bool add_race_invariants(struct race *race, const struct experiment *expe
         assert(race->invariant_count < RACE_INVARIANTS);
         race->invariants[race->invariant_count++] =
             (struct race_invariant){condition->text, condition->line};
-        if (!session_holds(race->start, condition->text, &(bool){false}, &(struct value){0}, error))
+        if (!judge_accepts(race->start, condition->text, error))
             return fail_at_source_line(error, condition->line);
     }
     if (race->invariant_count)

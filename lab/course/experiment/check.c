@@ -12,6 +12,7 @@
 #include "lab/course/experiment/trouble.h"
 #include "lab/course/experiment/warnings.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/judge/condition.h"
 #include "lab/session/language/script.h"
 
 #define MAX_MISTAKES  32
@@ -90,8 +91,7 @@ static void record_valid_definitions(struct experiment_check *check, struct expe
     }
     for (int i = 0; i < experiment->condition_count; i++) {
         const struct experiment_condition *condition = &experiment->conditions[i];
-        if (session_holds(run->session, condition->text, &(bool){false}, &(struct value){0},
-                          &error))
+        if (judge_accepts(run->session, condition->text, &error))
             check->valid_conditions[i] = true;
         else
             keep_first_error(&check->condition_errors[i], &error, condition->line);
@@ -362,16 +362,16 @@ static void check_tour_stop_expectations(struct experiment_check *check,
 {
     struct error error = {0};
     for (int i = 0; i < stop->expect_count; i++) {
-        struct value found = {0};
+        const struct judge_reading reading = judge_check(session, stop->expectations[i].text);
         char measured[64] = "";
-        bool holds = false;
-        if (session_holds(session, stop->expectations[i].text, &holds, &found, &error)) {
-            value_add_screen(&TEXT(measured), &found);
+        error = reading.error;
+        if (!error.id) {
+            value_add_screen(&TEXT(measured), &reading.value);
             error_set(&error, ERROR_EXPLORE_EXPECT, 0, stop->expectations[i].text, measured);
         }
         error.line = stop->expectations[i].line;
         error.column = 1;
-        if (!holds)
+        if (!reading.holds)
             report_mistake(check, &error, &stop->plan);
     }
 }

@@ -6,6 +6,8 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/trouble.h"
+#include "lab/judge/condition.h"
+#include "lab/judge/run.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/client/downtime.h"
@@ -178,21 +180,6 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
     return true;
 }
 
-/* An event budget can run out between two events of one instant, so the last instant is always
- * run completely. */
-static bool advance_session_to_time(struct experiment_run *run, uint64_t time_ns,
-                                    uint64_t max_events)
-{
-    struct session *session = run->session;
-    if (!session_approach(session, time_ns, max_events))
-        return false;
-    if (session_state(session) != SESSION_FAILED && session_now(session) < time_ns)
-        session_advance(session, time_ns, 0);
-    if (session_state(session) == SESSION_FAILED)
-        record_run_failure(run, session_failed_command(session), session_error(session));
-    return true;
-}
-
 bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events)
 {
     while (!run->result.error.id) {
@@ -205,16 +192,21 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
             run->result.fix.verdict == FIX_PENDING ? run->next_judgment_ns : TIME_NEVER;
         uint64_t stop_ns = min_u64(min_u64(until_ns, judgment_ns), min_u64(fault_ns, warm_ns));
         assert(fault_ns >= session_now(run->session));
-        if (!advance_session_to_time(run, stop_ns, max_events))
+        if (!judge_reach(run->session, stop_ns, max_events))
             return false;
-        if (!run->result.error.id && stop_ns == judgment_ns) {
+        if (session_state(run->session) == SESSION_FAILED) {
+            record_run_failure(run, session_failed_command(run->session),
+                               session_error(run->session));
+            break;
+        }
+        if (stop_ns == judgment_ns) {
             trouble_judge_fix(run);
             /* Each second would otherwise get a new budget of events. */
             if (max_events && stop_ns < until_ns)
                 return false;
             continue;
         }
-        if (run->result.error.id || (stop_ns != warm_ns && stop_ns != fault_ns))
+        if (stop_ns != warm_ns && stop_ns != fault_ns)
             break;
         if (stop_ns == warm_ns) {
             session_line(run->session, EXPERIMENT_WARM_MARK, &(struct error){0});
@@ -228,8 +220,7 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
 
 bool experiment_run_meets_condition(const struct experiment_run *run, int condition)
 {
-    return session_holds_in(run->session, 0, run->experiment->conditions[condition].text,
-                            &(struct value){0}, &(bool){false});
+    return judge_check(run->session, run->experiment->conditions[condition].text).holds;
 }
 
 bool experiment_run_meets_guard(const struct experiment_run *run,

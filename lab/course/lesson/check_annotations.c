@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/requirement.h"
+#include "lab/judge/condition.h"
 #include "lab/session/snapshot/look.h"
 
 static const char *const names[] = {
@@ -118,12 +119,11 @@ static void check_fix_rule(struct check *check, struct session *run, const struc
     /* A `when` line is a requirement without a follow-up. */
     struct requirement requirement;
     struct error error;
-    bool holds;
     requirement_parse(&requirement, rule->text);
     struct session *follow_up = NULL;
     if (requirement.follow_up_ns)
         run = follow_up = requirement_open_follow_up(&requirement, run, &error);
-    if (!run || !session_holds(run, requirement.condition, &holds, &(struct value){0}, &error))
+    if (!run || !judge_accepts(run, requirement.condition, &error))
         check_fail_error(check, spot_text(check_text(check), rule->line, requirement.condition),
                          &error);
     session_close(follow_up);

@@ -3,6 +3,7 @@
 #include "lab/base/words/words.h"
 #include "lab/course/lesson/check.h"
 #include "lab/course/lesson/learner_settings.h"
+#include "lab/judge/condition.h"
 #include "lab/session/language/script.h"
 
 #include <stdlib.h>
@@ -15,10 +16,8 @@ static bool run_counts(struct session *run, const char *name)
     bool known = false;
     for (size_t i = 0; i < sizeof against / sizeof *against && !known; i++) {
         char condition[COMMAND_BYTES];
-        struct value found;
-        bool held;
         text_printf(&TEXT(condition), "%s%s", name, against[i]);
-        known = session_holds(run, condition, &held, &found, &(struct error){0});
+        known = judge_accepts(run, condition, &(struct error){0});
     }
     return known;
 }
@@ -133,10 +132,8 @@ static void goal_check(struct check *check, struct session *run, const struct le
 {
     struct spot spot = spot_text(check_text(check), goal->line, NULL);
     struct command condition;
-    struct value found;
     struct error error, ignored;
-    bool held;
-    if (session_holds(run, goal->condition, &held, &found, &error))
+    if (judge_accepts(run, goal->condition, &error))
         return;
     check->goals_wrong = true;
     if (language_split(&condition, goal->condition, 0, &ignored))

@@ -2,6 +2,7 @@
 #include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 #include "lab/course/lesson/requirement.h"
+#include "lab/judge/condition.h"
 #include "lab/session/language/script.h"
 
 #include <stdlib.h>
@@ -293,13 +294,11 @@ void check_answers(struct check *check, unsigned seeds)
 static void check_condition_holds(struct check *check, struct session *session,
                                   const char *condition, uint32_t line, const struct error_code *id)
 {
-    bool held = false;
-    struct value found = {0};
-    struct error error;
+    const struct judge_reading reading = judge_check(session, condition);
     char words[80] = "";
-    if (session_holds(session, condition, &held, &found, &error) && held)
+    if (reading.holds)
         return;
-    value_add_screen(&TEXT(words), &found);
+    value_add_screen(&TEXT(words), &reading.value);
     check_fail(check, spot_text(check_text(check), line, NULL), id, condition, words, NULL);
 }
 
@@ -390,13 +389,8 @@ void check_goals(struct check *check)
     if (!run || !text->goal_count || check->goals_wrong)
         return;
     const struct block *reveal = reveal_of(text, &at);
-    for (uint32_t i = 0; i < text->goal_count; i++) {
-        bool held = false;
-        struct value found;
-        struct error error;
-        session_holds(run, text->goals[i].condition, &held, &found, &error);
-        met += held;
-    }
+    for (uint32_t i = 0; i < text->goal_count; i++)
+        met += judge_check(run, text->goals[i].condition).holds;
     if (met == text->goal_count) /* necessary: with what is taught withheld, they fail */
         check_fail(check, spot_text(text, text->goals[0].line, NULL), ERROR_LESSON_GOAL_HOLDS, NULL,
                    NULL, NULL);

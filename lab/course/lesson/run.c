@@ -5,6 +5,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/course/lesson/annotations.h"
+#include "lab/judge/condition.h"
 #include "lab/session/departures.h"
 #include "sim/engine/minmax.h"
 
@@ -197,15 +198,14 @@ static bool count_map(struct session *session, const struct question *question,
     const char *names[LESSON_MARKS], *list = question->answer;
     unsigned count = lesson_marks(question, session_variant(session, 0)->world, names);
     char condition[120];
-    struct value told;
-    struct error error;
-    bool held;
+    struct judge_reading reading;
     if (question->metric.scope !=
         OWNER_NONE) { /* read as conditions are: the lab's own metrics, too */
         text_printf(&TEXT(condition), "%s == none", list);
-        if (!session_holds(session, condition, &held, &told, &error))
+        reading = judge_check(session, condition);
+        if (reading.error.id)
             return false;
-        list = told.words;
+        list = reading.value.words;
     }
     *counted = (struct value){.unit = UNIT_COUNT};
     counted->number = lesson_marks_among(list, names, count);

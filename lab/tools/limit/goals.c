@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/judge/condition.h"
 #include "sim/client/client.h"
 #include "sim/net/connector.h"
 #include "sim/worker/worker.h"
@@ -142,10 +143,8 @@ bool goals_parse_until(struct goals *goals, const char *text, struct error *erro
 bool goals_check(const struct goals *goals, struct session *session, uint32_t *invalid_index,
                  struct error *error)
 {
-    struct value value;
-    bool holds;
     for (*invalid_index = 0; *invalid_index < goals->count; ++*invalid_index)
-        if (!session_holds(session, goals->custom[*invalid_index].condition, &holds, &value, error))
+        if (!judge_accepts(session, goals->custom[*invalid_index].condition, error))
             return false;
     return true;
 }
@@ -339,16 +338,17 @@ static void judge_custom_goal(const struct goals_measurement *measurement, uint3
     const struct search_goal *goal = &measurement->goals->custom[goal_index];
     struct goal_violation violation = {.kind = GOAL_CUSTOM, .goal_index = goal_index};
     char metric[sizeof goal->condition];
-    struct error error;
     bool holds = false;
     metric_name_append(&TEXT(metric), &goal->parsed.metric);
-    if (measurement->baseline)
+    if (measurement->baseline) {
         violation.has_value =
             goals_step_holds(measurement, goal_index, session, &holds, &violation.value);
-    else
-        violation.has_value =
-            session_figure(session, metric, &violation.value) &&
-            session_holds(session, goal->condition, &holds, &violation.value, &error);
+    } else if (session_figure(session, metric, &violation.value)) {
+        const struct judge_reading reading = judge_check(session, goal->condition);
+        violation.has_value = !reading.error.id;
+        violation.value = reading.value;
+        holds = reading.holds;
+    }
     /* A metric without a value, such as a latency without any responses, does not count as a
      * pass. */
     if (violation.has_value ? holds == goal->is_until : !goal->is_until || judgment->failed > 0)

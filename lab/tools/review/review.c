@@ -262,7 +262,7 @@ static bool worker_start(void *user, void *state, uint64_t index)
     if (search->next_trial == search->trial_count)
         return false;
     *worker = (struct trial_worker){.trial = search->trials[search->next_trial++],
-                                    .session = worker->session};
+                                    .run.session = worker->run.session};
     return true;
 }
 
@@ -282,7 +282,7 @@ static bool worker_finish(void *user, void *state)
 
 static void worker_release(void *state)
 {
-    session_close(((struct trial_worker *)state)->session);
+    judge_run_close(&((struct trial_worker *)state)->run);
 }
 
 static const struct runner_ops ops = {.worker_bytes = sizeof(struct trial_worker),

@@ -3,6 +3,7 @@
 #define LAB_TOOLS_REVIEW_SEARCH_H
 
 #include "lab/base/files/alloc.h"
+#include "lab/judge/run.h"
 #include "lab/tools/review/review.h"
 
 #define UNRELATED  "unrelated" /* The client whose requests need no backend. */
@@ -129,17 +130,12 @@ bool review_is_background(const struct review *review, uint32_t target);
 
 struct trial_worker {
     struct trial *trial;
-    struct session *session;
-    enum {
-        PHASE_NEW,
-        PHASE_WARM_UP,
-        PHASE_FAILING,
-        PHASE_MEASURING,
-        PHASE_BOOTING,
-        PHASE_RECOVERING
-    } phase;
+    const struct review *review; /* NULL before the first step. */
+    struct judge_run run;
+    enum { PHASE_WARM_UP, PHASE_FAILING, PHASE_MEASURING, PHASE_BOOTING, PHASE_RECOVERING } phase;
     uint64_t until_ns;
     uint64_t harmed_ns; /* When the system was last down after the repair, or logged a user out. */
+    uint64_t unrelated_logouts;                     /* Those before the fault. */
     struct review_counts start_counts, late_counts; /* The second is read at PHASE_FAILING's end. */
 };
 

@@ -2,7 +2,6 @@
  * Runs one trial, in which the world warms up, is measured under a fault and recovers.
  */
 #include "lab/base/words/words.h"
-#include "lab/output/report/spof_run.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/review/search.h"
 #include "sim/engine/minmax.h"
@@ -78,20 +77,26 @@ void trial_free(struct trial *trial)
     free(trial);
 }
 
-/* The unrelated client has a session on each connection it happens to use, which is no user's. */
-static struct impact read_user_impact(struct world *world)
+static uint64_t count_unrelated_logouts(struct world *world)
 {
-    struct impact impact = impact_read(world);
-    const uint32_t unrelated = component_find(world, UNRELATED);
-    if (unrelated && component_at(world, unrelated)->kind == KIND_CLIENT)
-        impact.logged_out -=
-            min_u64(impact.logged_out, (uint64_t)metric_by_name(world, unrelated, "logged_out"));
+    const uint32_t id = component_find(world, UNRELATED);
+    if (!id || component_at(world, id)->kind != KIND_CLIENT)
+        return 0;
+    return (uint64_t)metric_by_name(world, id, "logged_out");
+}
+
+/* The unrelated client has a session on each connection it happens to use, which is no user's. */
+static struct impact read_user_impact(const struct trial_worker *worker, struct world *world)
+{
+    struct impact impact = judge_run_read_impact(&worker->run);
+    impact.logged_out -=
+        min_u64(impact.logged_out, count_unrelated_logouts(world) - worker->unrelated_logouts);
     return impact;
 }
 
 static struct review_counts read_counts(struct world *world, const char *faulted_name)
 {
-    struct review_counts counts = {.impact = read_user_impact(world)};
+    struct review_counts counts = {0};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         bool is_unrelated = strcmp(component_at(world, id)->name, UNRELATED) == 0;
         uint64_t failed = (uint64_t)metric_by_name(world, id, "failed");
@@ -123,7 +128,7 @@ static void measure(const struct review *review, struct trial_worker *worker, st
     const struct review_counts now = read_counts(world, trial->target.name),
                                *before = &worker->start_counts;
     trial->counts = (struct review_counts){
-        .impact = impact_between(&before->impact, &now.impact),
+        .impact = read_user_impact(worker, world),
         .end_ns = worker->until_ns,
         .requests = now.requests - before->requests,
         .failed = now.failed - before->failed,
@@ -143,10 +148,10 @@ static void repair(struct trial_worker *worker, const char *verb, const char *na
     struct text repairs = {worker->trial->repairs, sizeof worker->trial->repairs,
                            strlen(worker->trial->repairs), false};
     snprintf(line, sizeof line, "%s %s", verb, name);
-    if (session_line(worker->session, line, &(struct error){0}) &&
+    if (session_line(worker->run.session, line, &(struct error){0}) &&
         repairs.used + sizeof line + 16 < repairs.bytes)
-        text_printf(&repairs, "at %us %s\n", (unsigned)(session_now(worker->session) / SECOND_NS),
-                    line);
+        text_printf(&repairs, "at %us %s\n",
+                    (unsigned)(session_now(worker->run.session) / SECOND_NS), line);
 }
 
 /* Starts the stopped processes that have no restart policy, as an operator would, because
@@ -192,10 +197,9 @@ static bool recovery_end(const struct review *review, struct trial_worker *worke
                          struct world *world)
 {
     struct trial *trial = worker->trial;
-    const struct impact now = read_user_impact(world);
     const uint64_t known_logouts = trial->counts.impact.logged_out;
-    trial->counts.impact = impact_between(&worker->start_counts.impact, &now);
-    if (now.is_down || trial->counts.impact.logged_out > known_logouts ||
+    trial->counts.impact = read_user_impact(worker, world);
+    if (trial->counts.impact.is_down || trial->counts.impact.logged_out > known_logouts ||
         ledger_of_all(world).unreachable > 0)
         worker->harmed_ns = worker->until_ns;
     if (worker->until_ns < worker->harmed_ns + SETTLE_NS && worker->until_ns < RECOVERY_END_NS) {
@@ -216,6 +220,7 @@ static bool phase_end(const struct review *review, struct trial_worker *worker, 
     struct trial *trial = worker->trial;
     switch (worker->phase++) {
     case PHASE_WARM_UP:
+        worker->unrelated_logouts = count_unrelated_logouts(world);
         worker->start_counts = read_counts(world, trial->target.name);
         worker->until_ns += trial->window_ns ? trial->window_ns : REVIEW_FAULT_NS;
         if (trial->type == TRIAL_FAULT)
@@ -249,26 +254,34 @@ static bool phase_end(const struct review *review, struct trial_worker *worker, 
     }
 }
 
+static uint64_t end_review_phase(void *user)
+{
+    struct trial_worker *worker = user;
+    if (phase_end(worker->review, worker, judge_run_world(&worker->run)))
+        return JUDGE_NO_STOP;
+    return worker->until_ns;
+}
+
 bool trial_step(const struct review *review, struct trial_worker *worker, uint64_t max_events)
 {
     struct trial *trial = worker->trial;
-    struct error error = {0};
-    bool is_ok = true;
-    if (worker->phase == PHASE_NEW) {
-        const struct session_options options = {.language = review->options.language,
-                                                .alone = true};
-        session_close(worker->session);
-        worker->session = session_open(trial->script, strlen(trial->script), &options, &error);
-        is_ok = worker->session && session_build(worker->session) != SESSION_FAILED;
-        error = worker->session && !is_ok ? *session_error(worker->session) : error;
-        worker->phase = PHASE_WARM_UP;
+    if (!worker->review) {
+        worker->review = review;
         worker->until_ns = trial->window_ns ? trial->window_ns / 2 : REVIEW_FAULT_AT_NS;
-    } else if (session_approach(worker->session, worker->until_ns, max_events)) {
-        is_ok = spof_go_to(worker->session, worker->until_ns, &error);
-        if (is_ok && phase_end(review, worker, session_variant(worker->session, 0)->world))
-            return true;
+        const struct judge_trial judged = {
+            .script = trial->script,
+            .options = {.language = review->options.language, .alone = true},
+            .fault_ns = worker->until_ns,
+            .owner = worker,
+            .first_stop_ns = worker->until_ns,
+            .on_stop = end_review_phase,
+            .ignores_failure = judge_ignore_failure};
+        judge_run_open(&worker->run, &judged);
     }
-    if (!is_ok)
-        error_add(&TEXT(trial->error), &error, review->options.language);
-    return !is_ok;
+    if (!judge_run_step(&worker->run, max_events))
+        return false;
+
+    if (worker->run.verdict != JUDGE_PASSED)
+        error_add(&TEXT(trial->error), &worker->run.error, review->options.language);
+    return true;
 }

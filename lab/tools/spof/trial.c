@@ -31,83 +31,90 @@ static void judge_losses(struct goals_judgment *judgment, int64_t lost)
         (struct goal_violation){.kind = GOAL_LOST, .actual = lost};
 }
 
-static bool fail_trial(struct worst_trial *trial, const char *location)
+static void fail_trial(struct worst_trial *trial, const char *location)
 {
     trial->failed = true;
     trial->error_location = location;
-    return true;
 }
 
-/* Aims for the next fault, or for the end of the recovery time after the last one. */
-static void schedule_fault(const struct worst_search *search, struct worst_trial *trial)
-{
-    const struct worst_set *set = trial->set;
-    trial->phase = trial->fault < set->count ? TRIAL_FAULTS : TRIAL_RECOVERING;
-    trial->until_ns = trial->phase == TRIAL_FAULTS
-                          ? search->result->taken_ns + set->faults[trial->fault].after_ns
-                          : session_now(trial->session) + set->settle_ns;
-}
-
-static void judge_trial(const struct worst_search *search, struct worst_trial *trial,
-                        struct world *world)
+static void judge_trial(struct worst_trial *trial, struct world *world)
 {
     struct worst_set *set = trial->set;
-    goals_judge(&trial->measurement, trial->session, &set->judgment);
+    goals_judge(&trial->measurement, trial->run.session, &set->judgment);
     goals_end(&trial->measurement);
     const struct client_counts end = spof_read_counts(world);
     set->availability = spof_availability_between(&trial->recovered_counts, &end);
-    const struct impact impact = impact_read(world);
-    set->impact = impact_between(&trial->initial_impact, &impact);
-    if (!search->result->goals.count)
+    set->impact = judge_run_read_impact(&trial->run);
+    if (!trial->search->result->goals.count)
         judge_losses(&set->judgment, count_lost_writes(world) - trial->lost_before);
+}
+
+/* Returns the time of the next fault, or the end of the recovery time after the last one. */
+static uint64_t schedule_fault(struct worst_trial *trial)
+{
+    const struct worst_set *set = trial->set;
+    if (trial->fault < set->count) {
+        trial->phase = TRIAL_FAULTS;
+        return trial->search->result->taken_ns + set->faults[trial->fault].after_ns;
+    }
+    trial->phase = TRIAL_RECOVERING;
+    return session_now(trial->run.session) + set->settle_ns;
+}
+
+static uint64_t end_trial_phase(void *user)
+{
+    struct worst_trial *trial = user;
+    struct session *session = trial->run.session;
+    struct world *world = judge_run_world(&trial->run);
+    switch (trial->phase) {
+    case TRIAL_NEW:
+        trial->lost_before = count_lost_writes(world);
+        return schedule_fault(trial);
+    /* A component may have died with its machine, so only --with commands have to succeed. */
+    case TRIAL_FAULTS:
+        if (session_line(session, trial->set->faults[trial->fault++].line, &trial->error) ||
+            trial->set != &trial->search->given_set)
+            return schedule_fault(trial);
+        fail_trial(trial, "--with");
+        break;
+    case TRIAL_RECOVERING:
+        trial->recovered_counts = spof_read_counts(world);
+        if (!goals_begin(&trial->measurement, &trial->search->result->goals, session))
+            abort();
+        trial->phase = TRIAL_FIRST_HALF;
+        return session_now(session) + SPOF_GOES_ON_NS / 2;
+    case TRIAL_FIRST_HALF:
+        goals_mark_halfway(&trial->measurement, session);
+        trial->phase = TRIAL_SECOND_HALF;
+        return session_now(session) + SPOF_GOES_ON_NS / 2;
+    case TRIAL_SECOND_HALF:
+        judge_trial(trial, world);
+    }
+    return JUDGE_NO_STOP;
 }
 
 void worst_trial_begin(struct worst_trial *trial, struct worst_set *set)
 {
-    *trial = (struct worst_trial){.set = set, .session = trial->session};
+    *trial = (struct worst_trial){.set = set, .run.session = trial->run.session};
 }
 
 bool worst_trial_step(const struct worst_search *search, struct worst_trial *trial,
                       uint64_t max_events)
 {
-    const char *file = search->options->spof->file;
-    if (trial->phase == TRIAL_NEW) {
-        const struct session_options options = {.alone = true, .spare = trial->session};
-        if (!(trial->session = session_copy(search->warm_session, 0, &options, &trial->error)))
-            return fail_trial(trial, file);
-    } else if (!session_approach(trial->session, trial->until_ns, max_events)) {
-        return false;
-    } else if (!spof_go_to(trial->session, trial->until_ns, &trial->error)) {
-        return fail_trial(trial, file);
+    if (!trial->search) {
+        trial->search = search;
+        judge_run_open(&trial->run, &(struct judge_trial){.origin = search->warm_session,
+                                                          .options.alone = true,
+                                                          .owner = trial,
+                                                          .on_stop = end_trial_phase,
+                                                          .ignores_failure = judge_ignore_failure});
     }
-    struct world *world = session_variant(trial->session, 0)->world;
-    switch (trial->phase) {
-    case TRIAL_NEW:
-        trial->initial_impact = impact_read(world);
-        trial->lost_before = count_lost_writes(world);
-        schedule_fault(search, trial);
+    if (!judge_run_step(&trial->run, max_events))
         return false;
-    /* A component may have died with its machine, so only --with commands have to succeed. */
-    case TRIAL_FAULTS:
-        if (!session_line(trial->session, trial->set->faults[trial->fault++].line, &trial->error) &&
-            trial->set == &search->given_set)
-            return fail_trial(trial, "--with");
-        schedule_fault(search, trial);
-        return false;
-    case TRIAL_RECOVERING:
-        trial->recovered_counts = spof_read_counts(world);
-        if (!goals_begin(&trial->measurement, &search->result->goals, trial->session))
-            abort();
-        trial->phase = TRIAL_FIRST_HALF;
-        trial->until_ns = session_now(trial->session) + SPOF_GOES_ON_NS / 2;
-        return false;
-    case TRIAL_FIRST_HALF:
-        goals_mark_halfway(&trial->measurement, trial->session);
-        trial->phase = TRIAL_SECOND_HALF;
-        trial->until_ns += SPOF_GOES_ON_NS / 2;
-        return false;
-    case TRIAL_SECOND_HALF:
-        judge_trial(search, trial, world);
+
+    if (trial->run.verdict != JUDGE_PASSED) {
+        trial->error = trial->run.error;
+        fail_trial(trial, search->options->spof->file);
     }
     return true;
 }
@@ -115,7 +122,7 @@ bool worst_trial_step(const struct worst_search *search, struct worst_trial *tri
 void worst_trial_release(struct worst_trial *trial)
 {
     goals_end(&trial->measurement);
-    session_close(trial->session);
+    judge_run_close(&trial->run);
 }
 
 bool worst_trial(struct worst_search *search, struct worst_set *set)

@@ -2,18 +2,18 @@
 #ifndef LAB_TOOLS_SPOF_TRIAL_H
 #define LAB_TOOLS_SPOF_TRIAL_H
 
+#include "lab/judge/run.h"
 #include "lab/output/report/spof_run.h"
 #include "lab/tools/spof/search.h"
 
 /* The run of one set of faults. Start with a zeroed struct; later trials reuse its memory. */
 struct worst_trial {
     struct worst_set *set; /* Receives the result. */
-    struct session *session;
+    const struct worst_search *search;
+    struct judge_run run;
     enum { TRIAL_NEW, TRIAL_FAULTS, TRIAL_RECOVERING, TRIAL_FIRST_HALF, TRIAL_SECOND_HALF } phase;
-    uint32_t fault;    /* The index of the next fault to inject. */
-    uint64_t until_ns; /* The end of the phase, or the time of that fault. */
+    uint32_t fault; /* The index of the next fault to inject. */
     struct client_counts recovered_counts;
-    struct impact initial_impact;
     int64_t lost_before;
     struct goals_measurement measurement;
     bool failed;

@@ -8,6 +8,7 @@
 #include "lab/course/experiment/races/request_tracking.h"
 #include "lab/course/experiment/races/route_facts.h"
 #include "lab/course/experiment/races/stall.h"
+#include "lab/judge/condition.h"
 #include "sim/engine/names.h"
 #include "sim/engine/hash.h"
 #include "sim/ids.h"
@@ -78,8 +79,7 @@ static bool can_make_move(const struct race_run *run, const struct race_move *mo
                                           (!run->sides[move->during_request].line_count ||
                                            run->sides[move->during_request].state == SIDE_ENDED)))
         return false;
-    return !move->condition ||
-           session_holds_in(run->session, 0, move->condition, &(struct value){0}, &(bool){false});
+    return !move->condition || judge_check(run->session, move->condition).holds;
 }
 
 void race_list_moves(const struct race_run *run, char letters[RACE_CHOICES + 1])
@@ -120,16 +120,14 @@ static void check_invariants(struct race_run *run)
 {
     for (int i = 0; i < run->race->invariant_count; i++) {
         const struct race_invariant *invariant = &run->race->invariants[i];
-        struct error error;
-        struct value value;
-        bool known = false;
-        if (!session_holds_in(run->session, 0, invariant->condition, &value, &known))
+        struct judge_reading reading = judge_check(run->session, invariant->condition);
+        if (!reading.holds)
             run->violated |= 1u << i;
-        if (known)
+        if (reading.is_known)
             continue;
-        if (session_holds(run->session, invariant->condition, &known, &value, &error))
-            error_set(&error, ERROR_RACE_NO_VALUE, 0, invariant->condition);
-        fail_run(run, &error, invariant->line);
+        if (!reading.error.id)
+            error_set(&reading.error, ERROR_RACE_NO_VALUE, 0, invariant->condition);
+        fail_run(run, &reading.error, invariant->line);
     }
 }
 

@@ -329,6 +329,7 @@ void brief_close(struct brief *brief)
     levels_free(brief->levels);
     for (uint32_t i = 0; i < BRIEF_MAX_REQUIREMENTS; i++) {
         free(brief->requirements[i].metrics);
+        free(brief->requirements[i].condition);
         free(brief->requirements[i].threshold);
     }
     char *const strings[] = {brief->folder,      brief->world,          brief->editable_settings,

@@ -42,6 +42,7 @@ struct brief_requirement {
     char *failure_text[LANGUAGES]; /* The explanation shown if the requirement fails, or NULL. */
     char *figure[LANGUAGES];       /* How a table shows the value, as in "{0} lost", or NULL. */
     bool continues_goal; /* An `and` line shares the previous requirement's description. */
+    char *condition;     /* The whole comparison, of which the next three are the parts. */
     char *metrics;       /* As written, such as a.b+c.d, *.b or a.b.peak. */
     char *threshold;     /* The threshold, such as 200ms. */
     uint16_t operator;   /* An enum condition_operator. */

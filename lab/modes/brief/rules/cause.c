@@ -1,6 +1,7 @@
 /* Matches a brief's declared causes against the facts that a failing run has recorded. */
 #include "lab/modes/brief/rules/internal.h"
 
+#include "lab/judge/cause.h"
 #include "sim/client/request_facts.h"
 
 static const char *const cause_fact_names[] = {
@@ -64,19 +65,18 @@ bool cause_finder_init(struct cause_finder *finder, const struct brief *brief, u
         const struct level_cause *cause = &brief->levels->causes[i];
         for (uint32_t k = 0; k < cause->condition_count; k++) {
             const struct cause_condition *condition = &cause->conditions[k];
-            struct watch *watch = &finder->watches[i][k];
+            struct judge_sum *sum = &finder->sums[i][k];
             *line = condition->line;
-            watch->allows_absent = true;
+            sum->allows_absent = true;
             if (condition->fact == FACT_METRIC &&
-                !watch_resolve(watch, world, condition->metrics, condition->comparison,
-                               condition->threshold, error))
+                !judge_sum_resolve(sum, world, condition->comparison, error))
                 return false;
         }
 
         *line = cause->blame_line;
         finder->blames[i].allows_absent = true;
         if (cause->blamed && strchr(cause->blamed, '.') &&
-            !watch_resolve(&finder->blames[i], world, cause->blamed, OP_GREATER, "0", error))
+            !judge_sum_resolve(&finder->blames[i], world, cause->blamed, error))
             return false;
     }
     return true;
@@ -132,12 +132,11 @@ static bool cause_test_conditions(const struct cause_finder *finder, uint32_t in
     const struct level_cause *cause = &finder->levels->causes[index];
     for (uint32_t i = cause->condition_count; i-- > 0;) {
         const struct cause_condition *condition = &cause->conditions[i];
-        const struct watch *watch = &finder->watches[index][i];
+        const struct judge_sum *sum = &finder->sums[index][i];
         if (condition->fact != FACT_METRIC) {
             if (!(condition->reasons & recorded[condition->fact]))
                 return false;
-        } else if (!watch_read(watch, world, figure) ||
-                   !condition_compare(figure->number, watch->condition.number, &watch->condition)) {
+        } else if (!judge_sum_read(sum, world, figure) || !judge_sum_holds(sum, *figure)) {
             return false;
         }
     }
@@ -149,7 +148,7 @@ static bool cause_test_conditions(const struct cause_finder *finder, uint32_t in
 static uint32_t cause_find_blamed(const struct cause_finder *finder, uint32_t index,
                                   struct world *world)
 {
-    const struct watch *watch = &finder->blames[index];
+    const struct judge_sum *sum = &finder->blames[index];
     const char *list = finder->levels->causes[index].blamed;
     char name[NAME_BYTES];
     int64_t max = INT64_MIN;
@@ -159,16 +158,16 @@ static uint32_t cause_find_blamed(const struct cause_finder *finder, uint32_t in
     if (cause_find_fact(list) == FACT_WAITING)
         return request_facts_compute(world).blocker.component;
     if (cause_find_fact(list) == FACT_LOST) {
-        blame_find_loss(world, &blamed);
+        judge_cause_find_loss(world, &blamed);
         return blamed;
     }
 
-    for (uint32_t i = 0; i < watch->count; i++) {
+    for (uint32_t i = 0; i < sum->count; i++) {
         struct value value;
-        if (!world_read(world, watch->terms[i], &value) || value.number <= max)
+        if (!world_read(world, sum->terms[i], &value) || value.number <= max)
             continue;
         max = value.number;
-        blamed = watch->terms[i].component;
+        blamed = sum->terms[i].component;
     }
 
     while (!blamed && text_list_next(&list, name, sizeof name))
@@ -205,7 +204,7 @@ void cause_finder_explain(const struct cause_finder *finder, struct world *world
     uint32_t store;
     const struct request_facts requests = request_facts_compute(world);
     const uint32_t recorded[] = {[FACT_MISSED] = cause_find_missed(world, earlier),
-                                 [FACT_LOST] = 1U << blame_find_loss(world, &store),
+                                 [FACT_LOST] = 1U << judge_cause_find_loss(world, &store),
                                  [FACT_WAITING] =
                                      1U << requests.blocker.reason | 1U << requests.failure.reason};
     char metric[3 * NAME_BYTES] = "", unknown[CHANGE_NAME_BYTES];

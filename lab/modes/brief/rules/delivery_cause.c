@@ -50,17 +50,17 @@ static uint32_t delivery_tally_find_client(const struct world *world, uint32_t o
     return first;
 }
 
-void delivery_tally_init(struct delivery_tally *tally, const struct watch *watch,
+void delivery_tally_init(struct delivery_tally *tally, const struct judge_sum *sum,
                          struct world *world)
 {
     *tally = (struct delivery_tally){0};
-    if (watch->count != 1)
+    if (sum->count != 1)
         return;
 
-    const char *metric = world_metric_row(world, watch->terms[0])->name;
+    const char *metric = world_metric_row(world, sum->terms[0])->name;
     tally->is_downtime = word_listed(metric, "dark downtime");
     if (tally->is_downtime || strcmp(metric, "missed") == 0)
-        tally->client = delivery_tally_find_client(world, watch->terms[0].component);
+        tally->client = delivery_tally_find_client(world, sum->terms[0].component);
 }
 
 static void delivery_tally_read(const struct delivery_tally *tally, const struct world *world,

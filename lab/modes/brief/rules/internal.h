@@ -6,8 +6,8 @@
 
 #include "lab/base/words/words.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/judge/sum.h"
 #include "lab/modes/brief/rules/levels.h"
-#include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 
 /* The destination for an error message. */
@@ -71,6 +71,8 @@ bool fence_fail(struct fence *fence, const struct error_code *id, const char *a,
 bool fence_report(struct fence *fence, const char *en, const char *ko, const char *argument);
 bool fence_report_usage(struct fence *fence, const char *usage);
 bool fence_report_too_many(struct fence *fence, const char *name, unsigned max_count);
+/* Returns the comparison that starts at this word of the current line. The caller frees it. */
+char *fence_copy_comparison(const struct fence *fence, unsigned word);
 bool fence_split_line(struct fence *fence, const char *source, uint32_t number);
 /* Checks that a condition on changes names only those that earlier fences have declared. */
 bool fence_check_condition(struct fence *fence, const char *condition);
@@ -151,60 +153,6 @@ bool design_report_mismatch(const struct world_comparison *comparison, uint32_t 
  * world.lab (performance_constraints.c). */
 bool design_check_performance(const struct world_comparison *comparison);
 
-/* --- Sums of metrics (watch.c) ---------------------------------------------------------------- */
-
-#define MAX_SUM_TERMS 64 /* The maximum number of metrics in one sum. */
-
-struct watch {
-    struct metric_ref terms[MAX_SUM_TERMS];
-    uint32_t count;
-    bool peak;
-    /* The designs of a brief with levels differ in their components, so an absent one counts 0. */
-    bool allows_absent;
-    enum unit unit;
-    struct condition condition;
-};
-
-/* Resolves a sum such as a.b+*.c, and the value with which `comparison` compares it. */
-bool watch_resolve(struct watch *watch, struct world *world, const char *metrics,
-                   uint16_t comparison, const char *threshold, struct error *error);
-/* Returns false if no term has a value. */
-bool watch_read(const struct watch *watch, struct world *world, struct value *sum);
-
-/* --- Goals with a time limit (recovery.c) ----------------------------------------------------- */
-
-struct recovery {
-    int64_t total;           /* A `.since` counts from the last sample, which had this total. */
-    uint64_t holds_since_ns; /* TIME_NEVER while the condition is false. */
-};
-
-/* Updates the finding, and returns whether the condition is false at this sample. */
-bool recovery_sample(struct recovery *recovery, const struct brief_requirement *requirement,
-                     const struct watch *watch, struct world *world, struct brief_finding *finding);
-/* Gives all requirements of a goal its recovery time. The arrays are indexed by requirement. */
-void recovery_finish_goal(const struct brief *brief, uint32_t goal,
-                          const struct recovery *recoveries, struct brief_finding *findings);
-
-/* --- The component behind a failure without a declared cause (blame.c) ------------------------ */
-
-struct blame_tally {
-    struct failure_cause cause;
-    uint32_t votes;
-    bool has_value;
-    int64_t value; /* The requirement's value at its last failing sample. */
-};
-
-void blame_tally_sample(struct blame_tally *tally, const struct watch *watch, struct world *world,
-                        const struct brief_finding *finding);
-/* Fills finding->blame, unless a declared cause has done so. */
-void blame_tally_explain(const struct blame_tally *tally, const struct watch *watch,
-                         struct world *world, const struct brief_run *run,
-                         struct brief_finding *finding);
-/* Returns the main reason for the lost writes and the store that lost them, or LOST_CAUSES and 0.
- */
-enum ledger_cause blame_find_loss(struct world *world, uint32_t *component);
-void blame_memory(const struct brief_run *run, struct brief_blame *blame);
-
 /* --- The declared causes of a brief with levels (cause.c) ------------------------------------- */
 
 #define CAUSE_DEAD_CONNECTION MISSED_CAUSES /* One more reason for a missed delivery. */
@@ -212,8 +160,8 @@ void blame_memory(const struct brief_run *run, struct brief_blame *blame);
 struct cause_finder {
     const struct brief_levels *levels;
     uint64_t changes;
-    struct watch watches[LEVELS_MAX_CAUSES][CAUSE_MAX_CONDITIONS];
-    struct watch blames[LEVELS_MAX_CAUSES];
+    struct judge_sum sums[LEVELS_MAX_CAUSES][CAUSE_MAX_CONDITIONS];
+    struct judge_sum blames[LEVELS_MAX_CAUSES];
     uint64_t missed_at_mark[CAUSE_DEAD_CONNECTION + 1];
     uint64_t missed_at_sample[CAUSE_DEAD_CONNECTION + 1];
 };
@@ -247,7 +195,7 @@ struct delivery_tally {
     int64_t sampled[DELIVERY_REASONS];
 };
 
-void delivery_tally_init(struct delivery_tally *tally, const struct watch *watch,
+void delivery_tally_init(struct delivery_tally *tally, const struct judge_sum *sum,
                          struct world *world);
 /* `is_counted` says whether the time since the last sample counts toward the requirement. */
 void delivery_tally_sample(struct delivery_tally *tally, const struct world *world,
@@ -269,8 +217,6 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
 enum brief_step run_step(struct running_trial *trial, uint64_t budget,
                          const struct message_writer *writer);
 void run_close(struct running_trial *trial);
-/* Returns whether value `a` is worse than `b` for this requirement. */
-bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b);
 
 /* --- All runs of a design (trial_runner.c) ---------------------------------------------------- */
 

@@ -47,6 +47,16 @@ bool fence_split_line(struct fence *fence, const char *source, uint32_t number)
     return language_split(&fence->command, source, number, &error) || fail_with(fence, &error);
 }
 
+char *fence_copy_comparison(const struct fence *fence, unsigned word)
+{
+    char joined[2 * COMMAND_BYTES];
+    struct command words;
+    command_tail(&words, &fence->command, word);
+    words.count = 3;
+    language_join(&TEXT_CLEARED(joined), &words);
+    return brief_strdup(joined);
+}
+
 bool fence_check_condition(struct fence *fence, const char *condition)
 {
     char unknown[CHANGE_NAME_BYTES] = "";
@@ -87,7 +97,8 @@ static bool parse_need_line(struct fence *fence)
     struct brief_requirement *requirement = &state->brief->requirements[state->requirement_count++];
     if (state->language == LANGUAGE_EN) {
         *requirement =
-            (struct brief_requirement){.metrics = brief_strdup(command_word(line, first)),
+            (struct brief_requirement){.condition = fence_copy_comparison(fence, first),
+                                       .metrics = brief_strdup(command_word(line, first)),
                                        .threshold = brief_strdup(command_word(line, first + 2)),
                                        .continues_goal = continues_goal,
                                        .operator= operator,

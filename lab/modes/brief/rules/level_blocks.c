@@ -341,10 +341,10 @@ static bool level_fence_read_condition(const struct level_fence *parser)
     if (condition->reasons)
         return true;
 
-    if (line->count != 4 || !language_operator(line, 2, &condition->comparison, &error))
+    if (line->count != 4 || !language_operator(line, 2, &(uint16_t){0}, &error))
         return fence_report_usage(fence, "when METRIC OP VALUE | when missed|lost|waiting REASON");
-    level_fence_replace(&condition->metrics, command_word(line, 1));
-    level_fence_replace(&condition->threshold, command_word(line, 3));
+    free(condition->comparison);
+    condition->comparison = fence_copy_comparison(fence, 1);
     return true;
 }
 

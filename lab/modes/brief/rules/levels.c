@@ -137,10 +137,8 @@ void levels_free(struct brief_levels *levels)
         free(cause->mark_metrics[1]);
         free(cause->metrics);
         free(cause->designs);
-        for (unsigned i = 0; i < CAUSE_MAX_CONDITIONS; i++) {
-            free(cause->conditions[i].metrics);
-            free(cause->conditions[i].threshold);
-        }
+        for (unsigned i = 0; i < CAUSE_MAX_CONDITIONS; i++)
+            free(cause->conditions[i].comparison);
     }
 
     levels_free_texts(levels->ending);

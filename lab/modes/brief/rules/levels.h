@@ -63,9 +63,8 @@ enum cause_fact { FACT_METRIC, FACT_MISSED, FACT_LOST, FACT_WAITING };
 
 struct cause_condition {
     enum cause_fact fact;
-    char *metrics, *threshold; /* These and `comparison` are for FACT_METRIC. */
-    uint16_t comparison;       /* An enum condition_operator. */
-    uint32_t reasons;          /* A bit for each accepted reason of another fact. */
+    char *comparison; /* Only for FACT_METRIC. */
+    uint32_t reasons; /* A bit for each accepted reason of another fact. */
     uint32_t line;
 };
 

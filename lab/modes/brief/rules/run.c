@@ -1,11 +1,10 @@
-/*
- * Executes one run of a trial. Its requirements are sampled every simulated second, and the sample
- * at the time of the `requirement` line decides the result.
- */
+/* Runs one trial of a design on the judge, and turns its goals into findings with a cause. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/judge/run.h"
 #include "lab/modes/brief/rules/internal.h"
 #include "lab/session/language/script.h"
+#include "sim/engine/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,15 +23,14 @@ struct watched_server {
 struct running_trial {
     const struct brief *brief;
     struct brief_run *run;
+    struct judge_run judged;
+    /* These are the trial's own, so they are indexed like the goals of `judged`. */
+    const struct brief_requirement *requirements;
     struct brief_finding *findings;
-    struct session *session;
     struct world *world; /* NULL while the world is being built. */
     uint32_t design_lines;
     uint64_t sampled_ns, sampled_events;
-    struct watch watches[BRIEF_MAX_REQUIREMENTS];
     struct delivery_tally tallies[BRIEF_MAX_REQUIREMENTS];
-    struct recovery recoveries[BRIEF_MAX_REQUIREMENTS];
-    struct blame_tally blames[BRIEF_MAX_REQUIREMENTS];
     struct cause_finder *causes; /* NULL unless the brief has levels. */
     bool has_served;             /* A client has had a response or a long-lived connection. */
     uint32_t server_count;
@@ -79,17 +77,36 @@ char *run_script(const struct brief *brief, const char *design, const struct bri
     return script;
 }
 
-/* --- Resolving the metrics of a requirement --------------------------------------------------- */
+/* --- The component behind a failure without a declared cause ---------------------------------- */
 
-static bool resolve_requirement(struct running_trial *trial,
-                                const struct brief_requirement *requirement, struct watch *watch,
-                                struct error *error)
+static const struct words blame_unreachable = {{"data unreachable", "데이터 접근 불가"}};
+static const struct words blame_sessions = {{"sessions lost", "세션 유실"}};
+static const struct words blame_out_of_memory = {{"out of memory", "메모리 부족"}};
+
+static void blame_set(struct brief_blame *blame, const char *component, const struct words *mark)
 {
-    char sum[COMMAND_BYTES] = "";
-    append_with_each_replaced(&TEXT(sum), requirement->metrics, trial->run->component);
-    watch->allows_absent = trial->brief->levels != NULL;
-    return watch_resolve(watch, trial->world, sum, requirement->operator, requirement->threshold,
-                         error);
+    *blame = (struct brief_blame){.mark = {mark->in[LANGUAGE_EN], mark->in[LANGUAGE_KO]}};
+    text_add(&TEXT(blame->component), component);
+}
+
+static void blame_failure(const struct running_trial *trial, const struct judge_goal *goal,
+                          struct brief_finding *finding)
+{
+    const struct brief_run *run = trial->run;
+    const struct world *world = trial->world;
+    struct brief_blame *blame = &finding->blame;
+    /* The ledger does not follow sessions, or writes that are merely unreachable. */
+    const bool follows_fault = run->fault[0] && finding->since_ns >= run->fault_ns;
+    if (run->oom_process[0])
+        blame_set(blame, run->oom_process, &blame_out_of_memory);
+    else if (finding->deliveries.pool_owner[0])
+        blame_set(blame, finding->deliveries.pool_owner, &judge_request_labels[REASON_POOL]);
+    else if (goal->cause.component)
+        blame_set(blame, component_at(world, goal->cause.component)->name, goal->cause.label);
+    else if (follows_fault && judge_sum_counts(&goal->sum, world, "logged_out"))
+        blame_set(blame, run->fault_target, &blame_sessions);
+    else if (follows_fault && judge_sum_counts(&goal->sum, world, JUDGE_DATA_METRICS))
+        blame_set(blame, run->fault_target, &blame_unreachable);
 }
 
 /* --- A design that serves nobody -------------------------------------------------------------- */
@@ -162,113 +179,88 @@ static void run_stop_early(struct running_trial *trial)
     struct brief_run *run = trial->run;
     run->done = run->stopped_early = true;
     run->failing_since_ns = run->oom_ns;
-    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
-        if (trial->brief->requirements[i].trial != run->trial ||
-            trial->brief->requirements[i].check_ns <= run->now_ns)
+    for (uint32_t i = 0; i < trial->judged.goal_count; i++) {
+        if (trial->judged.goals[i].check_ns <= run->now_ns)
             continue;
         trial->findings[i] =
             (struct brief_finding){.since_ns = run->oom_ns, .recovery_ns = TIME_NEVER};
-        blame_memory(run, &trial->findings[i].blame);
+        blame_set(&trial->findings[i].blame, run->oom_process, &blame_out_of_memory);
     }
 }
 
 /* A limit on failures or losses proves nothing about a design that did no work. */
 static void run_fail_idle_requirements(struct running_trial *trial)
 {
-    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
-        const struct brief_requirement *requirement = &trial->brief->requirements[i];
-        if (requirement->trial == trial->run->trial && trial->findings[i].passed)
-            trial->findings[i] = (struct brief_finding){
-                .is_idle = true, .since_ns = requirement->check_ns, .recovery_ns = TIME_NEVER};
-    }
+    for (uint32_t i = 0; i < trial->judged.goal_count; i++)
+        if (trial->findings[i].passed)
+            trial->findings[i] = (struct brief_finding){.is_idle = true,
+                                                        .since_ns = trial->judged.goals[i].check_ns,
+                                                        .recovery_ns = TIME_NEVER};
 }
 
 /* --- Sampling --------------------------------------------------------------------------------- */
 
-bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b)
+static void run_explain_goal(struct running_trial *trial, uint32_t index)
 {
-    return requirement->operator== OP_GREATER || requirement->operator== OP_GREATER_EQUAL ? a < b
-                                                                                          : a> b;
-}
-
-static void sample_requirement(struct world *world, const struct watch *watch,
-                               struct brief_finding *finding)
-{
-    struct value sum;
-    const bool known = watch_read(watch, world, &sum);
-    if (!watch->peak || (known && (!finding->known || sum.number > finding->measured.number))) {
-        finding->measured = sum;
-        finding->known = known;
-    }
-    finding->passed =
-        finding->known &&
-        condition_compare(finding->measured.number, watch->condition.number, &watch->condition);
-    if (finding->passed)
-        finding->since_ns = TIME_NEVER;
-    else if (finding->since_ns == TIME_NEVER)
-        finding->since_ns = world->now_ns;
-}
-
-static void run_sample_requirement(struct running_trial *trial, uint32_t index)
-{
-    const struct brief_requirement *requirement = &trial->brief->requirements[index];
-    const struct watch *watch = &trial->watches[index];
+    const struct judge_goal *goal = &trial->judged.goals[index];
     struct brief_finding *finding = &trial->findings[index];
     struct world *world = trial->world;
-    const bool is_counted = world->now_ns > requirement->from_ns;
-    const bool is_last = world->now_ns == requirement->check_ns;
-    const bool counts_from_mark = watch->terms[0].form == METRIC_SINCE;
-    bool needs_cause = false;
+    const bool counts_from_mark = goal->sum.terms[0].form == METRIC_SINCE;
+    const bool has_failed = world->now_ns == goal->check_ns && !goal->passed;
 
     /* A goal with a time limit is explained while it fails, because it may still recover late. */
-    if (requirement->within_ns) {
+    bool needs_cause = has_failed;
+    if (goal->within_ns)
         needs_cause =
-            recovery_sample(&trial->recoveries[index], requirement, watch, world, finding) &&
-            world->now_ns >= requirement->fault_ns + requirement->within_ns;
-    } else if (is_counted) {
-        sample_requirement(world, watch, finding);
-        needs_cause = is_last && !finding->passed;
-    }
+            goal->holds_since_ns == TIME_NEVER && world->now_ns >= goal->fault_ns + goal->within_ns;
 
-    if (is_counted)
-        blame_tally_sample(&trial->blames[index], watch, world, finding);
     if (!trial->causes)
-        delivery_tally_sample(&trial->tallies[index], world, !counts_from_mark || is_counted);
+        delivery_tally_sample(&trial->tallies[index], world,
+                              !counts_from_mark || world->now_ns > goal->from_ns);
     else if (needs_cause)
-        cause_finder_explain(trial->causes, world, requirement, counts_from_mark, finding);
-    if (!is_last || finding->passed)
-        return;
-
-    if (!trial->causes)
+        cause_finder_explain(trial->causes, world, &trial->requirements[index], counts_from_mark,
+                             finding);
+    if (has_failed && !trial->causes)
         delivery_tally_explain(&trial->tallies[index], finding);
-    blame_tally_explain(&trial->blames[index], watch, world, trial->run, finding);
+    if (has_failed && !finding->blame.component[0])
+        blame_failure(trial, goal, finding);
+}
+
+/* A `need` line and its `and` lines recover together. */
+static void run_measure_recovery(struct running_trial *trial, uint32_t first)
+{
+    uint32_t end = first + 1;
+    while (end < trial->judged.goal_count && trial->requirements[end].continues_goal)
+        end++;
+    for (uint32_t i = first; i < end; i++)
+        trial->findings[i].recovery_ns =
+            judge_goal_measure_recovery(&trial->judged.goals[first], end - first);
 }
 
 static void sample_requirements(struct running_trial *trial)
 {
-    const struct brief *brief = trial->brief;
-    uint64_t now_ns = trial->world->now_ns;
+    const uint64_t now_ns = trial->world->now_ns;
     if (now_ns == trial->sampled_ns)
         return;
     trial->sampled_ns = now_ns;
     trial->sampled_events = trial->world->events;
     trial->run->failing_since_ns = TIME_NEVER;
     run_sample_service(trial);
+    judge_run_sample_goals(&trial->judged);
 
-    for (uint32_t i = 0; i < brief->requirement_count; i++) {
-        if (brief->requirements[i].trial != trial->run->trial)
-            continue;
-        if (now_ns <= brief->requirements[i].check_ns)
-            run_sample_requirement(trial, i);
-        if (trial->findings[i].since_ns < trial->run->failing_since_ns)
-            trial->run->failing_since_ns = trial->findings[i].since_ns;
-    }
+    for (uint32_t i = 0; i < trial->judged.goal_count; i++) {
+        const struct judge_goal *goal = &trial->judged.goals[i];
+        struct brief_finding *finding = &trial->findings[i];
+        finding->passed = goal->passed;
+        finding->known = goal->is_known;
+        finding->measured = goal->measured;
+        finding->since_ns = goal->failing_since_ns;
+        trial->run->failing_since_ns = min_u64(trial->run->failing_since_ns, finding->since_ns);
 
-    for (uint32_t i = 0; i < brief->requirement_count; i++) {
-        const struct brief_requirement *goal = &brief->requirements[i];
-        if (goal->trial == trial->run->trial && goal->within_ns && !goal->continues_goal &&
-            now_ns == goal->check_ns)
-            recovery_finish_goal(brief, i, trial->recoveries, trial->findings);
+        if (now_ns <= goal->check_ns)
+            run_explain_goal(trial, i);
+        if (now_ns == goal->check_ns && goal->within_ns && !trial->requirements[i].continues_goal)
+            run_measure_recovery(trial, i);
     }
     if (trial->causes)
         cause_finder_sample(trial->causes, trial->world);
@@ -312,36 +304,89 @@ static bool report_trial_error(const struct running_trial *trial, uint32_t line,
     return false;
 }
 
+/* Returns whether a trial's command failed only because its target was already in that state:
+ * the design had already stopped what the trial stops, or started what it starts. */
+static bool is_redundant_trial_command(void *user)
+{
+    const struct running_trial *trial = user;
+    const struct command *command = session_failed_command(trial->judged.session);
+    uint32_t id = component_find(trial->world, command_word(command, 1));
+    if (!id || !verb_find(command_word(command, 0)))
+        return false;
+    bool starts = command_effect(command) == EFFECT_RECOVERY &&
+                  verb_has_flags(command_word(command, 0), VERB_STARTS);
+    return starts || !component_at(trial->world, id)->up;
+}
+
+static uint64_t run_end_second(void *user)
+{
+    struct running_trial *trial = user;
+    struct brief_run *run = trial->run;
+    sample_requirements(trial);
+    run->now_ns = trial->world->now_ns;
+    run->done = run->now_ns >= run->end_ns;
+    if (run->done && !trial->has_served)
+        run_fail_idle_requirements(trial);
+    else if (!run->done && run_has_lost_all_servers(trial))
+        run_stop_early(trial);
+
+    if (run->done)
+        return JUDGE_NO_STOP;
+    return min_u64((run->now_ns / SECOND_NS + 1) * SECOND_NS, run->end_ns);
+}
+
+static bool run_open_goal(struct running_trial *trial, uint32_t index, struct error *error)
+{
+    const struct brief_requirement *requirement = &trial->requirements[index];
+    struct judge_goal *goal = &trial->judged.goals[index];
+    char condition[COMMAND_BYTES] = "";
+    append_with_each_replaced(&TEXT(condition), requirement->condition, trial->run->component);
+    /* The designs of a brief with levels differ in their components. */
+    *goal = (struct judge_goal){.sum.allows_absent = trial->brief->levels != NULL,
+                                .from_ns = requirement->from_ns,
+                                .check_ns = requirement->check_ns,
+                                .within_ns = requirement->within_ns,
+                                .fault_ns = requirement->fault_ns};
+    trial->findings[index] = (struct brief_finding){.since_ns = TIME_NEVER};
+    if (!judge_goal_open(goal, trial->world, condition, error))
+        return false;
+    delivery_tally_init(&trial->tallies[index], &goal->sum, trial->world);
+    return true;
+}
+
 static bool run_build(struct running_trial *trial, const char *script, uint64_t seed,
                       const struct message_writer *writer)
 {
     const struct brief *brief = trial->brief;
-    const struct session_options options = {
-        .language = writer->language,
-        .seed = seed,
-        .alone = true,
-        .leaves_out = sample_before_command,
-        .leaves_out_user = trial,
-        .output = {.user = trial, .acted = record_fault, .record = run_record_out_of_memory}};
+    const struct judge_trial judged = {.script = script,
+                                       .options = {.language = writer->language,
+                                                   .seed = seed,
+                                                   .alone = true,
+                                                   .leaves_out = sample_before_command,
+                                                   .leaves_out_user = trial,
+                                                   .output = {.user = trial,
+                                                              .acted = record_fault,
+                                                              .record = run_record_out_of_memory}},
+                                       .owner = trial,
+                                       .on_stop = run_end_second,
+                                       .ignores_failure = is_redundant_trial_command};
     uint32_t line = brief->trials[trial->run->trial].line;
     struct error error = {0};
-    trial->session = session_open(script, strlen(script), &options, &error);
-    if (!trial->session)
-        return report_trial_error(trial, line, &error, writer);
-    if (session_build(trial->session) == SESSION_FAILED)
-        return report_trial_error(trial, line, session_error(trial->session), writer);
-    trial->world = session_variant(trial->session, 0)->world;
+    if (!judge_run_open(&trial->judged, &judged))
+        return report_trial_error(trial, line, &trial->judged.error, writer);
+    trial->world = judge_run_world(&trial->judged);
     for (uint32_t id = 0; (id = component_next(trial->world, id, KIND_SERVER)) != 0 &&
                           trial->server_count < BRIEF_MAX_COMPONENTS;)
         trial->servers[trial->server_count++].id = id;
-    for (uint32_t i = 0; i < brief->requirement_count; i++) {
-        if (brief->requirements[i].trial != trial->run->trial)
-            continue;
-        trial->findings[i] = (struct brief_finding){.since_ns = TIME_NEVER};
-        if (!resolve_requirement(trial, &brief->requirements[i], &trial->watches[i], &error))
-            return report_trial_error(trial, brief->requirements[i].line, &error, writer);
-        delivery_tally_init(&trial->tallies[i], &trial->watches[i], trial->world);
-    }
+
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < brief->requirement_count; i++)
+        count += brief->requirements[i].trial == trial->run->trial;
+    trial->judged.goals = xcalloc(count, sizeof *trial->judged.goals);
+    trial->judged.goal_count = count;
+    for (uint32_t i = 0; i < count; i++)
+        if (!run_open_goal(trial, i, &error))
+            return report_trial_error(trial, trial->requirements[i].line, &error, writer);
     if (!brief->levels)
         return true;
 
@@ -358,7 +403,10 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
     struct running_trial *trial = xcalloc(1, sizeof *trial);
     trial->brief = brief;
     trial->run = run;
-    trial->findings = findings;
+    trial->requirements = brief->requirements;
+    while (trial->requirements->trial != run->trial)
+        trial->requirements++;
+    trial->findings = findings + (trial->requirements - brief->requirements);
     for (const char *at = design; *at; at++)
         trial->design_lines += *at == '\n';
     char *script = run_script(brief, design, run);
@@ -370,38 +418,19 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
     return NULL;
 }
 
-/* Returns whether a trial's command failed only because its target was already in that state:
- * the design had already stopped what the trial stops, or started what it starts. */
-static bool is_redundant_trial_command(const struct running_trial *trial)
-{
-    const struct command *command = session_failed_command(trial->session);
-    uint32_t id = component_find(trial->world, command_word(command, 1));
-    if (!id || !verb_find(command_word(command, 0)))
-        return false;
-    bool starts = command_effect(command) == EFFECT_RECOVERY &&
-                  verb_has_flags(command_word(command, 0), VERB_STARTS);
-    return starts || !component_at(trial->world, id)->up;
-}
-
-static uint64_t next_sample_ns(const struct running_trial *trial)
-{
-    uint64_t next_ns = (trial->sampled_ns / SECOND_NS + 1) * SECOND_NS;
-    return next_ns < trial->run->end_ns ? next_ns : trial->run->end_ns;
-}
-
 enum brief_step run_step(struct running_trial *trial, uint64_t budget,
                          const struct message_writer *writer)
 {
     struct brief_run *run = trial->run;
     const struct brief_trial *definition = &trial->brief->trials[run->trial];
-    bool reached_sample_time = session_advance(trial->session, next_sample_ns(trial), budget);
+    judge_run_step(&trial->judged, budget);
     run->now_ns = trial->world->now_ns;
-    if (session_state(trial->session) == SESSION_FAILED && !is_redundant_trial_command(trial)) {
-        report_trial_error(trial, definition->line, session_error(trial->session), writer);
+    if (trial->judged.verdict == JUDGE_ABORTED) {
+        report_trial_error(trial, definition->line, &trial->judged.error, writer);
         return BRIEF_REJECTED;
     }
-    if (trial->world->events - trial->sampled_events > MAX_EVENTS_PER_SECOND ||
-        trial->world->events > MAX_EVENTS_PER_RUN) {
+    if (!run->done && (trial->world->events - trial->sampled_events > MAX_EVENTS_PER_SECOND ||
+                       trial->world->events > MAX_EVENTS_PER_RUN)) {
         WRITE_MESSAGE(
             writer,
             "the test \"{0}\" would take too long; check for a component that retries without a "
@@ -411,13 +440,6 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget,
             definition->title[writer->language]);
         return BRIEF_REJECTED;
     }
-    if (reached_sample_time)
-        sample_requirements(trial);
-    run->done = trial->sampled_ns >= run->end_ns;
-    if (run->done && !trial->has_served)
-        run_fail_idle_requirements(trial);
-    else if (!run->done && reached_sample_time && run_has_lost_all_servers(trial))
-        run_stop_early(trial);
     return run->done ? BRIEF_DONE : BRIEF_MORE;
 }
 
@@ -425,7 +447,8 @@ void run_close(struct running_trial *trial)
 {
     if (!trial)
         return;
-    session_close(trial->session);
+    judge_run_close(&trial->judged);
+    free(trial->judged.goals);
     free(trial->causes);
     free(trial);
 }

@@ -96,7 +96,9 @@ static bool finding_is_worse(const struct brief_requirement *requirement,
 {
     if (requirement->within_ns)
         return a->recovery_ns > b->recovery_ns;
-    return requirement_value_is_worse(requirement, a->measured.number, b->measured.number);
+    if (requirement->operator== OP_GREATER || requirement->operator== OP_GREATER_EQUAL)
+        return a->measured.number < b->measured.number;
+    return a->measured.number > b->measured.number;
 }
 
 /* Combines a requirement's findings from all runs. If its trial has no component to test, the

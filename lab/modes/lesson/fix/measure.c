@@ -2,30 +2,9 @@
 #include <string.h>
 
 #include "lab/course/lesson/run.h"
+#include "lab/judge/condition.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/output/report/spof.h"
-
-static void measure_variants(struct measurement *measurement, const struct fix_column *column,
-                             struct session *session)
-{
-    for (uint32_t i = 0; session_variants(session) > 1 && i < session_variants(session); i++) {
-        bool known;
-        if (!metric_name_applies_to(&column->metric, session_variant(session, i)->name))
-            continue;
-        bool met = session_holds_in(session, i, column->condition, &(struct value){0}, &known);
-        measurement->variants |= (uint8_t)(1u << i);
-        measurement->failing |= (uint8_t)(met ? 0 : 1u << i);
-    }
-}
-
-static bool has_value(const struct fix_column *column, const struct measurement *measurement,
-                      struct session *session)
-{
-    uint32_t variant = measurement->failing ? (uint32_t)__builtin_ctz(measurement->failing) : 0;
-    bool known;
-    session_holds_in(session, variant, column->condition, &(struct value){0}, &known);
-    return known;
-}
 
 static struct measurement measure(const struct fix_column *column, struct session *session)
 {
@@ -37,13 +16,19 @@ static struct measurement measure(const struct fix_column *column, struct sessio
             result.state = MEASURED;
         return result;
     }
-    if (!session_holds(session, column->condition, &result.met, &result.value, &(struct error){0}))
-        return (struct measurement){0};
-    if (column->metric.scope != OWNER_SEARCH || column->metric.variants[0])
-        measure_variants(&result, column, session);
-    /* A metric without a value, such as a latency without responses, is reported as a failing 0. */
-    if (result.met || result.value.number != 0 || has_value(column, &result, session))
+
+    const struct judge_reading reading = judge_check(session, column->condition);
+    if (reading.error.id)
+        return result;
+    result.met = reading.holds;
+    result.value = reading.value;
+    if (reading.is_known)
         result.state = MEASURED;
+    if (session_variants(session) > 1 &&
+        (column->metric.scope != OWNER_SEARCH || column->metric.variants[0])) {
+        result.variants = reading.variants;
+        result.failing = reading.failing;
+    }
     if ((column->metric.flags & METRIC_DATA_LOSS) && lesson_losses_unknown(session)) {
         result.state = MEASURED_UNKNOWN;
         result.met = false;
@@ -79,10 +64,8 @@ bool table_goals_hold(const struct fix_table *table, struct session *session)
 /* Reading a peak starts tracking it. */
 static void track_peaks(char *const *conditions, struct session *session)
 {
-    for (; *conditions; conditions++) {
-        bool holds;
-        session_holds(session, *conditions, &holds, &(struct value){0}, &(struct error){0});
-    }
+    for (; *conditions; conditions++)
+        judge_check(session, *conditions);
 }
 
 void trial_sync(struct trial *trial, const struct fix_table *table, struct session *session)
@@ -111,23 +94,6 @@ static void list_spofs(struct trial *trial, struct session *session)
             text_printf(&names, "%s%s", names.used ? ", " : "", spof->parts[i].name);
 }
 
-/* Returns the variant whose value the first goal's cell shows. */
-static uint32_t worst_variant(const struct trial *trial, const struct fix_table *table,
-                              struct session *session)
-{
-    const struct measurement *first = &trial->measurements[0];
-    for (uint32_t i = 0; table->column_count && i < trial->variant_count; i++) {
-        struct value value;
-        bool known;
-        if (!(first->variants >> i & 1))
-            continue;
-        session_holds_in(session, i, table->columns[0].condition, &value, &known);
-        if (known && value.number == first->value.number)
-            return i;
-    }
-    return 0;
-}
-
 /* A stuck request has not failed yet, so a row that misses a goal gets no credit for it. */
 static void withhold_failure_counts(struct trial *trial, const struct fix_table *table)
 {
@@ -151,8 +117,11 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
     }
     if (change_is_typed(&trial->change) && !table_goals_hold(table, session))
         withhold_failure_counts(trial, table);
-    trial->shown_variant =
-        failing ? (uint32_t)__builtin_ctz(failing) : worst_variant(trial, table, session);
+    trial->shown_variant = 0;
+    if (failing)
+        trial->shown_variant = (uint32_t)__builtin_ctz(failing);
+    else if (trial->measurements[0].variants)
+        trial->shown_variant = judge_check(session, table->columns[0].condition).variant;
     for (uint32_t i = 0; i < table->column_count; i++) {
         struct measurement *measurement = &trial->measurements[i];
         if (measurement->state == MEASURED && !measurement->met && !table->ends_on_condition &&
@@ -164,13 +133,9 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
         if (lesson_place(session, table->placeholders[i], &trial->placeholder_values[i]) ==
             TOLD_KNOWN)
             trial->known_placeholders |= UINT32_C(1) << i;
-    for (uint32_t i = 0; table->whens[i]; i++) {
-        bool holds = false;
-        if (session_holds(session, table->whens[i], &holds, &(struct value){0},
-                          &(struct error){0}) &&
-            holds)
+    for (uint32_t i = 0; table->whens[i]; i++)
+        if (judge_check(session, table->whens[i]).holds)
             trial->true_whens |= UINT32_C(1) << i;
-    }
     if (table->needs_spof_search)
         list_spofs(trial, session);
     trial->state = passed ? TRIAL_PASSED : TRIAL_FAILED;

@@ -7,6 +7,7 @@
 
 #include "lab/course/lesson/requirement.h"
 #include "lab/course/lesson/run.h"
+#include "lab/judge/condition.h"
 #include "lab/modes/lesson/fix/table.h"
 
 bool shortcuts_is_offered(const struct fix_table *table, const char *command)
@@ -39,11 +40,11 @@ enum shortcut shortcuts_check_requirement(struct trial *trial, const struct fix_
 {
     struct requirement requirement;
     struct broken_requirement broken = {.index = index};
-    bool holds = false;
     requirement_parse(&requirement, table->requirements[index]);
-    const bool is_known =
-        session_holds(session, requirement.condition, &holds, &broken.found, &(struct error){0});
-    if (is_known && holds)
+    const struct judge_reading reading = judge_check(session, requirement.condition);
+    const bool is_known = !reading.error.id;
+    broken.found = reading.value;
+    if (reading.holds)
         return SHORTCUT_NONE;
 
     broken.goal = requirement.goal;

@@ -3,8 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/course/lesson/learner_settings.h"
 #include "lab/course/lesson/run.h"
+#include "lab/judge/run.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/output/report/spof.h"
 
@@ -18,13 +20,13 @@
 struct worker {
     struct fix_table *table;
     struct trial *trial;
-    struct trial_worker run;
+    struct judge_run judged;
+    struct trial_worker run; /* It records the judged run, and closes its session. */
     struct session_search *search;
     struct session
         *healthy; /* The same system without its faults, which runs after the follow-ups. */
     struct follow_up follow_up;
     bool is_following_up;
-    uint64_t end_ns;      /* TIME_NEVER if the script's `run` lines decide. */
     uint64_t deadline_ns; /* Set once the script has ended. */
 };
 
@@ -115,44 +117,44 @@ static void freeze_at_end(struct worker *worker)
 
 /* --- Building --------------------------------------------------------------------------------- */
 
-/* Returns NULL on failure, and leaves the refused command in `command`. */
-static struct session *build_trial_session(const struct fix_table *table,
-                                           const struct change *change,
-                                           struct session_options options, struct error *error,
-                                           struct text command)
+/* Completes the trial with the scenario and the change, and opens its run. */
+static bool open_judged_run(struct judge_run *run, struct judge_trial trial,
+                            const struct fix_table *table, const struct change *change)
 {
-    options.file = table->path;
-    options.events_max = LEARNER_RUN_MAX_EVENTS;
-    options.later = true;
-    struct session *session = session_open(table->script, strlen(table->script), &options, error);
-    if (!session)
-        return NULL;
-    char *commands = table_commands(table, change);
-    bool accepted = session_line(session, table->fault, error);
-    session_build(session);
-    for (const char *rest = commands; accepted && lesson_next_command(&rest, command);)
-        accepted = session_line(session, command.at, error);
+    char command[COMMAND_BYTES], *commands = table_commands(table, change);
+    struct text lines = {xcalloc(strlen(commands) + 2, 1), strlen(commands) + 2, 0, false};
+    for (const char *rest = commands; lesson_next_command(&rest, TEXT(command));)
+        text_printf(&lines, "%s\n", command);
+
+    trial.script = table->script;
+    trial.fault = table->fault;
+    trial.change = lines.at;
+    trial.options.file = table->path;
+    trial.options.events_max = LEARNER_RUN_MAX_EVENTS;
+    trial.options.later = true;
+    const bool is_open = judge_run_open(run, &trial);
+    free(lines.at);
     free(commands);
-    if (accepted)
-        return session;
-    session_close(session);
-    return NULL;
+    return is_open;
 }
 
 struct session *table_build(const struct fix_table *table, const struct change *change)
 {
-    char command[COMMAND_BYTES];
-    return build_trial_session(table, change, (struct session_options){0}, &(struct error){0},
-                               TEXT(command));
+    struct judge_run run = {0};
+    open_judged_run(&run, (struct judge_trial){0}, table, change);
+    return run.session;
 }
 
 bool table_accepts(const struct fix_table *table, const struct change *change, struct error *error,
                    struct text command)
 {
-    struct session *session =
-        build_trial_session(table, change, (struct session_options){0}, error, command);
-    session_close(session);
-    return session != NULL;
+    struct judge_run run = {0};
+    const bool is_accepted = open_judged_run(&run, (struct judge_trial){0}, table, change);
+    *error = run.error;
+    text_clear(&command);
+    text_add(&command, run.refused);
+    judge_run_close(&run);
+    return is_accepted;
 }
 
 /* --- The runner's callbacks ------------------------------------------------------------------- */
@@ -177,9 +179,23 @@ static bool start(void *user, void *state, uint64_t index)
     return false;
 }
 
+/* A change can slow down a restart, and data loss is known only when the data store responds
+ * again, so the run may go on after its script. */
+static uint64_t await_recovery(void *user)
+{
+    struct worker *worker = user;
+    const uint64_t now_ns = session_now(worker->run.session);
+    if (!worker->deadline_ns)
+        worker->deadline_ns = now_ns + RECOVERY_NS;
+    worker->trial->is_playing = false;
+    if (!lesson_losses_unknown(worker->run.session) || now_ns >= worker->deadline_ns ||
+        !table_needs_recovery(worker->table, worker->run.session))
+        return JUDGE_NO_STOP;
+    return (now_ns / RECOVERY_STEP_NS + 1) * RECOVERY_STEP_NS;
+}
+
 static bool open_session(struct worker *worker)
 {
-    char command[COMMAND_BYTES];
     struct trial *trial = worker->trial;
     worker->run = (struct trial_worker){.recordings = trial->recordings,
                                         .record_flags = worker->table->recording_mask,
@@ -187,25 +203,20 @@ static bool open_session(struct worker *worker)
                                         .on_sample = sample};
     trial->worker = &worker->run;
     trial->chart = (struct chart){.metric = worker->table->chart_metric, .step_ns = LOOK_SAMPLE_NS};
-    struct session_options options = trial_worker_make_options(&worker->run);
-    struct error error = {0};
-    worker->run.session =
-        build_trial_session(worker->table, &trial->change, options, &error, TEXT(command));
-    if (!worker->run.session) {
-        trial->error = error;
+    const struct judge_trial judged = {.options = trial_worker_make_options(&worker->run),
+                                       .first_stop_ns = JUDGE_SCRIPT_END,
+                                       .owner = worker,
+                                       .on_stop = await_recovery};
+    if (!open_judged_run(&worker->judged, judged, worker->table, &trial->change)) {
+        trial->error = worker->judged.error;
         return false;
     }
+    worker->run.session = worker->judged.session;
     if (is_baseline(worker->table, trial))
         exposure_read_events(worker->table, worker->run.session);
-    worker->end_ns = session_usual_end(worker->run.session);
     trial_sync(trial, worker->table, worker->run.session);
     trial_worker_start_recording(&worker->run);
     return true;
-}
-
-static bool has_stopped(const struct session *session)
-{
-    return session_state(session) == SESSION_FAILED || session_state(session) == SESSION_OVER;
 }
 
 /* Advances toward the next frame of a playing row, or toward the worst moment that the author
@@ -216,10 +227,10 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     struct session *session = worker->run.session;
     struct trial *trial = worker->trial;
     uint64_t stop_ns = playback_limit_ns(table, trial);
-    bool has_run_lines = worker->end_ns == TIME_NEVER;
+    bool has_run_lines = worker->judged.script_end_ns == TIME_NEVER;
     if (!trial->recordings[0].frozen && table->freeze_ns < stop_ns)
         stop_ns = table->freeze_ns;
-    if (stop_ns >= worker->end_ns || has_stopped(session) ||
+    if (stop_ns >= worker->judged.script_end_ns || judge_has_failed(session) ||
         (has_run_lines && session_state(session) == SESSION_WAITING))
         return false;
     bool arrived = has_run_lines ? session_advance_script(session, stop_ns, max_events)
@@ -232,36 +243,7 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     } else if (trial->is_playing && (arrived || trial->played_ns)) {
         trial_worker_take_snapshot(&worker->run, table_shown_variant(table, trial));
     }
-    return !has_stopped(session);
-}
-
-/* Returns true when the script has ended. */
-static bool run_script(struct worker *worker, uint64_t max_events)
-{
-    struct session *session = worker->run.session;
-    if (run_to_stop(worker, max_events) ||
-        (!has_stopped(session) && !session_approach(session, worker->end_ns, max_events)))
-        return false;
-    if (!has_stopped(session))
-        session_finish(session, worker->end_ns);
-    if (has_stopped(session))
-        worker->trial->error = *session_error(session);
-    return true;
-}
-
-/* A change can slow down a restart, and data loss is known only when the data store responds
- * again. Returns true when there is nothing more to wait for. */
-static bool await_recovery(struct worker *worker, uint64_t max_events)
-{
-    struct session *session = worker->run.session;
-    worker->trial->is_store_down = lesson_losses_unknown(session);
-    if (!worker->trial->is_store_down || has_stopped(session) ||
-        session_now(session) >= worker->deadline_ns ||
-        !table_needs_recovery(worker->table, session))
-        return true;
-    session_advance(session, (session_now(session) / RECOVERY_STEP_NS + 1) * RECOVERY_STEP_NS,
-                    max_events);
-    return false;
+    return !judge_has_failed(session);
 }
 
 static bool step(void *user, void *state, uint64_t max_events)
@@ -293,12 +275,13 @@ static bool step(void *user, void *state, uint64_t max_events)
     }
     if (trial->now_ns >= playback_limit_ns(worker->table, trial))
         return false;
-    if (!worker->deadline_ns && run_script(worker, max_events)) {
-        worker->deadline_ns = session_now(worker->run.session) + RECOVERY_NS;
-        trial->is_playing = false;
-    }
-    if (!worker->deadline_ns || !await_recovery(worker, max_events))
+    if ((!worker->deadline_ns && run_to_stop(worker, max_events)) ||
+        !judge_run_step(&worker->judged, max_events))
         return false;
+    if (!worker->deadline_ns)
+        trial->error = worker->judged.error;
+    trial->is_playing = false;
+    trial->is_store_down = lesson_losses_unknown(worker->run.session);
     trial_worker_take_sample(&worker->run);
     freeze_at_end(worker);
     if (worker->table->needs_spof_search)

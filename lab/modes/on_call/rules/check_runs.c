@@ -3,6 +3,7 @@
  * mitigation ends as the author claims.
  */
 #include "lab/base/errors.h"
+#include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/check.h"
 #include "lab/modes/on_call/rules/judge.h"
 
@@ -275,11 +276,8 @@ static void check_goal_conditions(const struct seed_check *seed_check,
 {
     for (uint32_t i = 0; i < count; i++) {
         const struct incident_goal *goal = &goals[i];
-        struct value found;
         struct error error;
-        bool passed;
-        if (goal->condition &&
-            !session_holds(seed_check->healthy_session, goal->condition, &passed, &found, &error))
+        if (goal->condition && !judge_accepts(seed_check->healthy_session, goal->condition, &error))
             check_fail_error(&seed_check->check->check,
                              incident_spot(seed_check->check, goal->line, NULL), &error);
     }

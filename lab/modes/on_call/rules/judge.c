@@ -1,6 +1,7 @@
 /* Measures the result of one response to an incident. See judge.h. */
 #include "lab/modes/on_call/rules/judge.h"
 #include "lab/base/files/alloc.h"
+#include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/invariants.h"
 
 #include <stdlib.h>
@@ -82,14 +83,9 @@ static uint32_t judge_find_unmet(struct session *session, const struct incident_
                                  uint32_t count)
 {
     uint32_t unmet = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        struct value found;
-        struct error error; /* If the component no longer exists, the condition is not met. */
-        bool passed = false;
-        if (goals[i].condition &&
-            !(session_holds(session, goals[i].condition, &passed, &found, &error) && passed))
+    for (uint32_t i = 0; i < count; i++)
+        if (goals[i].condition && !judge_check(session, goals[i].condition).holds)
             unmet |= 1u << goals[i].index;
-    }
     return unmet;
 }
 
@@ -274,16 +270,21 @@ void judge_observe(struct judge *judge, struct session *session)
         judge->downtime_ns += measured_ns;
 }
 
+uint64_t judge_observe_when_due(struct judge *judge, struct session *session)
+{
+    if (session_now(session) >= judge->observed_ns + SECOND_NS)
+        judge_observe(judge, session);
+    return judge->observed_ns + SECOND_NS;
+}
+
 bool judge_advance(struct judge *judge, struct session *session, uint64_t until_ns, uint64_t budget)
 {
     uint64_t events = session_events(session);
     while (session_now(session) < until_ns) {
         uint64_t used = session_events(session) - events;
-        if (session_now(session) >= judge->observed_ns + SECOND_NS)
-            judge_observe(judge, session);
+        const uint64_t stop_ns = min_u64(until_ns, judge_observe_when_due(judge, session));
         if ((budget && used >= budget) ||
-            !session_advance(session, min_u64(until_ns, judge->observed_ns + SECOND_NS),
-                             budget ? budget - used : 0))
+            !session_advance(session, stop_ns, budget ? budget - used : 0))
             return false;
     }
     return true;

@@ -29,6 +29,8 @@ void judge_close(struct judge *judge); /* Accepts NULL. */
 
 /* Accounts for the time since the previous call, which should be about a second. */
 void judge_observe(struct judge *judge, struct session *session);
+/* Observes if a second has passed, and returns when the next observation is due. */
+uint64_t judge_observe_when_due(struct judge *judge, struct session *session);
 /* Works like session_advance, and observes each second. */
 bool judge_advance(struct judge *judge, struct session *session, uint64_t until_ns,
                    uint64_t budget);

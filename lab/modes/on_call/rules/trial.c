@@ -1,6 +1,8 @@
 /* Runs each of an incident's mitigations from the page. */
 #include "lab/modes/on_call/rules/judge.h"
 #include "lab/base/files/alloc.h"
+#include "lab/judge/run.h"
+#include "sim/engine/minmax.h"
 
 #include <stdlib.h>
 
@@ -17,7 +19,8 @@ struct incident_trial {
     uint32_t mitigation_index; /* The index of the running mitigation. */
     uint32_t step_index;       /* The index of its next command. */
     uint64_t last_command_ns;  /* The time at which its previous command took effect. */
-    struct session *run;       /* Its session, or NULL if it has not started. */
+    uint64_t decision_ns;      /* When it next runs a command or checks the goals. */
+    struct judge_run run;      /* Its session is NULL if it has not started. */
     bool verdict_only;
     uint64_t accepted_defects;
 };
@@ -28,7 +31,7 @@ static void finish_mitigation(struct incident_trial *trial)
 {
     const struct incident *incident = trial->incident;
     struct incident_trial_result *result = &trial->results[trial->mitigation_index];
-    judge_measure(trial->judge, trial->run, &result->losses);
+    judge_measure(trial->judge, trial->run.session, &result->losses);
     result->done = true;
     result->all_defects = result->losses.defects;
     if (result->mitigation->is_correct)
@@ -39,8 +42,7 @@ static void finish_mitigation(struct incident_trial *trial)
     }
     judge_close(trial->judge);
     trial->judge = NULL;
-    session_close(trial->run);
-    trial->run = NULL;
+    judge_run_close(&trial->run);
     trial->mitigation_index++;
 }
 
@@ -63,7 +65,7 @@ static uint64_t next_command_ns(const struct incident_trial *trial)
     if (trial->step_index == mitigation->step_count)
         return TIME_NEVER;
     const struct incident_step *step = &mitigation->steps[trial->step_index];
-    const struct world *world = session_variant(trial->run, 0)->world;
+    const struct world *world = session_variant(trial->run.session, 0)->world;
     uint64_t due_ns = trial->start_ns + step->after_ns +
                       incident_command_delay(trial->incident, world, &step->command);
     return due_ns > trial->last_command_ns ? due_ns : trial->last_command_ns;
@@ -73,24 +75,13 @@ static void run_due_commands(struct incident_trial *trial)
 {
     const struct incident_mitigation *mitigation =
         &trial->incident->mitigations[trial->mitigation_index];
-    for (; next_command_ns(trial) <= session_now(trial->run); trial->step_index++) {
+    for (; next_command_ns(trial) <= session_now(trial->run.session); trial->step_index++) {
         const struct command *command = &mitigation->steps[trial->step_index].command;
         struct error error;
-        trial->last_command_ns = session_now(trial->run);
-        if (!judge_command(trial->judge, trial->run, command, &error))
+        trial->last_command_ns = session_now(trial->run.session);
+        if (!judge_command(trial->judge, trial->run.session, command, &error))
             record_command_error(&trial->results[trial->mitigation_index], command, &error);
     }
-}
-
-/* Returns the time of the next command, the end of the mitigation or the next goal check,
- * whichever comes first. */
-static uint64_t next_stop(const struct incident_trial *trial)
-{
-    uint64_t command_ns = next_command_ns(trial), end_ns = trial->start_ns + trial->length_ns;
-    uint64_t stop_ns = command_ns < end_ns ? command_ns : end_ns,
-             check_ns = session_now(trial->run);
-    check_ns += VERDICT_EVERY_NS - (check_ns - trial->start_ns) % VERDICT_EVERY_NS;
-    return check_ns < stop_ns ? check_ns : stop_ns;
 }
 
 /* Returns whether the mitigation has irreversibly missed a goal. Failures and downtime are
@@ -105,7 +96,7 @@ static bool is_decided(const struct incident_trial *trial)
     if (!trial->verdict_only || mitigation->is_correct ||
         trial->step_index < mitigation->step_count)
         return false;
-    judge_measure(trial->judge, trial->run, &losses);
+    judge_measure(trial->judge, trial->run.session, &losses);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         const struct incident_goal *goal = &incident->goals[i];
         if (!goal->condition && goal->loss != INCIDENT_LOST &&
@@ -118,29 +109,47 @@ static bool is_decided(const struct incident_trial *trial)
 /* Past the author's duration, a mitigation that has restored the service has no further losses. */
 static bool has_recovered(const struct incident_trial *trial)
 {
-    uint64_t elapsed_ns = session_now(trial->run) - trial->start_ns;
+    uint64_t elapsed_ns = session_now(trial->run.session) - trial->start_ns;
     struct incident_losses losses;
     if (elapsed_ns < trial->incident->length_ns || elapsed_ns % VERDICT_EVERY_NS)
         return false;
-    judge_measure(trial->judge, trial->run, &losses);
+    judge_measure(trial->judge, trial->run.session, &losses);
     return !losses.defects && !losses.unmet_goals;
 }
 
-/* Returns false if the event budget runs out. */
-static bool advance_mitigation(struct incident_trial *trial, uint64_t budget)
+/* The run stops for each command, each check of the goals and each second's observation. */
+static uint64_t act_at_stop(void *user)
 {
-    while (session_now(trial->run) < trial->start_ns + trial->length_ns) {
+    struct incident_trial *trial = user;
+    const uint64_t now_ns = session_now(trial->run.session),
+                   end_ns = trial->start_ns + trial->length_ns;
+    if (now_ns >= end_ns)
+        return JUDGE_NO_STOP;
+
+    if (now_ns >= trial->decision_ns) {
         run_due_commands(trial);
         if (is_decided(trial) || has_recovered(trial))
-            break;
-        uint64_t stop_ns = next_stop(trial);
-        bool reached_stop = judge_advance(trial->judge, trial->run, stop_ns, budget);
-        enum session_state state = session_state(trial->run);
-        if (!reached_stop && state != SESSION_FAILED)
-            return false;
-        if (state == SESSION_FAILED && session_error(trial->run)->id == ERROR_NO_MEMORY)
-            break; /* End the mitigation here, with the losses so far. */
+            return JUDGE_NO_STOP;
+        const uint64_t check_ns =
+            now_ns + VERDICT_EVERY_NS - (now_ns - trial->start_ns) % VERDICT_EVERY_NS;
+        trial->decision_ns = min_u64(min_u64(next_command_ns(trial), check_ns), end_ns);
     }
+    return min_u64(trial->decision_ns, judge_observe_when_due(trial->judge, trial->run.session));
+}
+
+/* Returns false if there is no memory for another session. */
+static bool start_mitigation(struct incident_trial *trial)
+{
+    const struct judge_trial mitigation = {.origin = trial->start_session,
+                                           .options = trial->options,
+                                           .owner = trial,
+                                           .on_stop = act_at_stop,
+                                           .ignores_failure = judge_ignore_failure};
+    if (!judge_run_open(&trial->run, &mitigation))
+        return false;
+    trial->judge = judge_copy(trial->start_judge);
+    trial->step_index = 0;
+    trial->last_command_ns = trial->decision_ns = 0;
     return true;
 }
 
@@ -190,23 +199,15 @@ uint64_t incident_trial_accepted_defects(const struct incident_trial *trial)
 
 bool incident_trial_advance(struct incident_trial *trial, uint64_t budget)
 {
-    struct error error;
     if (!judge_advance(trial->start_judge, trial->start_session, trial->start_ns, budget) &&
         session_state(trial->start_session) != SESSION_FAILED)
         return true;
     while (trial->mitigation_index < trial->incident->mitigation_count) {
-        if (!trial->run) {
-            trial->run = session_copy(trial->start_session, 0, &trial->options, &error);
-            trial->judge = trial->run ? judge_copy(trial->start_judge) : NULL;
-            trial->step_index = 0;
-            trial->last_command_ns = 0;
-        }
-        /* There is no memory for another session, so this mitigation is skipped. */
-        if (!trial->run) {
-            trial->results[trial->mitigation_index++].error = error;
+        if (!trial->run.session && !start_mitigation(trial)) {
+            trial->results[trial->mitigation_index++].error = trial->run.error;
             continue;
         }
-        if (!advance_mitigation(trial, budget))
+        if (!judge_run_step(&trial->run, budget))
             return true;
         finish_mitigation(trial);
         if (budget)
@@ -218,8 +219,9 @@ bool incident_trial_advance(struct incident_trial *trial, uint64_t budget)
 unsigned incident_trial_percent(const struct incident_trial *trial)
 {
     uint64_t total = trial->incident->mitigation_count, current_percent = 0;
-    if (trial->run && trial->length_ns)
-        current_percent = (session_now(trial->run) - trial->start_ns) * 100 / trial->length_ns;
+    if (trial->run.session && trial->length_ns)
+        current_percent =
+            (session_now(trial->run.session) - trial->start_ns) * 100 / trial->length_ns;
     return total ? (unsigned)((trial->mitigation_index * 100 + current_percent) / total) : 100;
 }
 
@@ -233,7 +235,7 @@ void incident_trial_close(struct incident_trial *trial)
 {
     if (!trial)
         return;
-    session_close(trial->run);
+    judge_run_close(&trial->run);
     session_close(trial->start_session);
     judge_close(trial->judge);
     judge_close(trial->start_judge);

@@ -219,11 +219,9 @@ static void conditions_hold_or_do_not(void **unused)
     struct session *session = opened(WORLD "run 5s\n");
     assert_int_equal(session_finish(session, TIME_NEVER), SESSION_WAITING);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        bool held;
-        struct value found;
         struct error error;
         if (strstr(rows[i].words, "4,99"))
-            assert_false(session_holds(session, rows[i].words, &held, &found, &error));
+            assert_false(judge_accepts(session, rows[i].words, &error));
         else if (holds(session, rows[i].words) != rows[i].held)
             fail_msg("%s", rows[i].words);
     }

@@ -19,12 +19,10 @@ static void expect_same_event(const char *condition)
     const uint64_t events = session_variant(session, 0)->world->events;
     session_close(session);
 
-    struct value value;
-    bool known;
     session = opened(slowdown);
     session_finish(session, SECOND_NS);
     assert_true(session_variant(session, 0)->world->events < events);
-    while (!session_holds_in(session, 0, condition, &value, &known)) {
+    while (!holds(session, condition)) {
         assert_true(session_variant(session, 0)->world->events < events);
         session_advance(session, 10 * SECOND_NS, 1);
     }

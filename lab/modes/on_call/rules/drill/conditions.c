@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/drill/facts.h"
 #include "lab/modes/on_call/rules/drill/state.h"
 
@@ -13,9 +14,9 @@
 
 struct drill_evaluation {
     const struct drill *drill;
-    bool is_validating; /* Every term is read, even if the result is already known. */
+    const struct drill_rule *rule; /* The rule or the definition that is being evaluated. */
     unsigned terms, depth;
-    struct error error;
+    struct judge_reader reader;
 };
 
 /* --- Values ----------------------------------------------------------------------------------- */
@@ -39,8 +40,8 @@ static bool drill_read_saved(struct drill_evaluation *run, const char *name, str
             text_add(&TEXT(value->words), progress->saved[i].value);
             return strcmp(value->words, "?") != 0;
         }
-    if (run->is_validating && !drill_action_names(run->drill, "remember", 1, name))
-        error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "remember");
+    if (run->reader.is_validating && !drill_action_names(run->drill, "remember", 1, name))
+        error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name, "remember");
     return false;
 }
 
@@ -48,7 +49,8 @@ static bool drill_read_total(struct drill_evaluation *run, const char *name, str
 {
     const enum drill_total total = drill_find_total(name);
     if (total == DRILL_TOTALS)
-        return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, name, "acked|lost|failed|downtime");
+        return error_set(&run->reader.error, ERROR_NOT_A_CHOICE, 0, name,
+                         "acked|lost|failed|downtime");
 
     value->unit = drill_total_types[total].unit;
     value->number = drill_get_total(run->drill, total);
@@ -77,15 +79,16 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
         (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
         return false;
     const struct drill_fact *fact = id && member ? drill_fact_find(world, id, member) : NULL;
-    if (fact && run->is_validating && !drill_action_names(run->drill, "add", 2, detail) &&
-        !drill_fact_check_argument(fact, world, id, detail, &run->error))
+    if (fact && run->reader.is_validating && !drill_action_names(run->drill, "add", 2, detail) &&
+        !drill_fact_check_argument(fact, world, id, detail, &run->reader.error))
         return false;
     if (fact) {
         value->unit = fact->unit;
         return fact->read(world, id, detail, value);
     }
     struct metric_ref metric;
-    return world_metric(world, name, &metric, &run->error) && world_read(world, metric, value);
+    return world_metric(world, name, &metric, &run->reader.error) &&
+           world_read(world, metric, value);
 }
 
 static void drill_append_korean_seconds(struct text *to, int64_t time_ns)
@@ -160,28 +163,6 @@ void drill_item_add(const struct drill *drill, struct text *to, enum drill_secti
 
 /* --- Conditions ------------------------------------------------------------------------------- */
 
-static bool drill_read_operand(struct drill_evaluation *run, const struct drill_rule *rule,
-                               unsigned index, bool may_be_literal, struct value *value)
-{
-    char name[DRILL_NAME_BYTES];
-    const char *word = drill_word(rule, index);
-    drill_fill(run, &TEXT_CLEARED(name), word, false);
-    if (!(may_be_literal || *word == '{') ||
-        (drill_is_value_name(name) && !rule->words->words[index].quoted))
-        return drill_read_value(run, name, value);
-    *value = (struct value){.unit = UNIT_TEXT};
-    text_add(&TEXT(value->words), name);
-    return *name != '?' && *name != '.';
-}
-
-/* Converts text to a number in the unit of the other side. */
-static bool drill_make_number(struct value *value, const struct value *other, struct error *error)
-{
-    enum unit unit = unit_is_words((enum unit)other->unit) ? UNIT_COUNT : (enum unit)other->unit;
-    return !unit_is_words((enum unit)value->unit) ||
-           language_number(value->words, unit, &value->number, error);
-}
-
 /* Rejects a literal that the metric can never have, such as a misspelled role. */
 static bool drill_validate_literal(struct drill_evaluation *run, const struct drill_rule *rule,
                                    unsigned at)
@@ -198,37 +179,35 @@ static bool drill_validate_literal(struct drill_evaluation *run, const struct dr
     const struct drill_fact *fact = drill_fact_find(world, id, strsep(&argument, ":"));
     if (fact) {
         const char *values = drill_fact_values(fact, world, id, argument ? argument : "");
-        return !values || drill_fact_check_choice(literal, values, &run->error);
+        return !values || drill_fact_check_choice(literal, values, &run->reader.error);
     }
 
     const struct kind *kind = component_kind(world, id);
     int metric = metric_find(kind, member);
     const char *choices =
         metric >= 0 && kind->metric_named ? kind->metric_named((unsigned)metric) : NULL;
-    return !choices || value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->error);
+    return !choices ||
+           value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->reader.error);
 }
 
-static bool drill_compare(struct drill_evaluation *run, const struct drill_rule *rule, unsigned at)
+static bool drill_read_operand(struct judge_reader *reader, unsigned index, enum judge_side side,
+                               struct value *value)
 {
-    struct value left, right;
-    static const char *const operators[OP_NEAR] = {"==", "!=", "<", "<=", ">", ">="};
-    uint16_t comparison = OP_EQUAL;
-    while (comparison < OP_NEAR && strcmp(drill_word(rule, at + 1), operators[comparison]) != 0)
-        comparison++;
-    if (comparison == OP_NEAR)
-        return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, drill_word(rule, at + 1),
-                         "== != < <= > >=");
-    if (run->is_validating && !drill_validate_literal(run, rule, at))
+    struct drill_evaluation *run = reader->owner;
+    char name[DRILL_NAME_BYTES];
+    const char *word = drill_word(run->rule, index);
+    run->terms += side == JUDGE_LEFT;
+    if (side == JUDGE_RIGHT && reader->is_validating &&
+        !drill_validate_literal(run, run->rule, index - 2))
         return false;
-    bool has_left = drill_read_operand(run, rule, at, false, &left);
-    if (!drill_read_operand(run, rule, at + 2, true, &right) || !has_left)
-        return false;
-    if (comparison <= OP_NOT_EQUAL && unit_is_words((enum unit)left.unit) &&
-        unit_is_words((enum unit)right.unit))
-        return (strcmp(left.words, right.words) == 0) == (comparison == OP_EQUAL);
-    return drill_make_number(&left, &right, &run->error) &&
-           drill_make_number(&right, &left, &run->error) &&
-           condition_compare(left.number, right.number, &(struct condition){.operator = comparison});
+
+    drill_fill(run, &TEXT_CLEARED(name), word, false);
+    if ((side == JUDGE_LEFT && *word != '{') ||
+        (drill_is_value_name(name) && !run->rule->words->words[index].quoted))
+        return drill_read_value(run, name, value);
+    *value = (struct value){.unit = UNIT_TEXT};
+    text_add(&TEXT(value->words), name);
+    return *name != '?' && *name != '.';
 }
 
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule);
@@ -240,21 +219,22 @@ static bool drill_evaluate_seen(struct drill_evaluation *run, const char *name)
     uint64_t kind;
     text_add(&TEXT_CLEARED(kind_name), name);
     strsep(&program, ":");
-    if (!value_parse(kind_name, UNIT_CHOICE, EVIDENCE_KIND_NAMES, &kind, &run->error))
+    if (!value_parse(kind_name, UNIT_CHOICE, EVIDENCE_KIND_NAMES, &kind, &run->reader.error))
         return false;
     if (!program)
-        return error_set(&run->error, ERROR_MISSING_WORD, 0, name, "seen.KIND:PROGRAM");
+        return error_set(&run->reader.error, ERROR_MISSING_WORD, 0, name, "seen.KIND:PROGRAM");
 
     const uint32_t id = component_find(drill_world(run->drill), program);
     if (!id)
-        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, program, "add");
+        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, program, "add");
     return evidence_has_seen(&run->drill->console->evidence, id, (enum evidence_kind)kind);
 }
 
-static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill_rule *rule,
-                                const char *name)
+static bool drill_evaluate_name(struct judge_reader *reader, const char *name)
 {
+    struct drill_evaluation *run = reader->owner;
     const struct drill *drill = run->drill;
+    run->terms++;
     if (strcmp(name, "busy") == 0)
         return drill->is_working;
     if (drill->traffic && strcmp(name, "excess") == 0)
@@ -267,55 +247,35 @@ static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill
                  other->kind == DRILL_TEST) &&
                 strcmp(other->name, name + 5) == 0)
                 return drill->progress.done[other - drill->rules];
-        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name + 5, "step|event");
+        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name + 5, "step|event");
     }
     const struct drill_rule *definition = drill_find_rule(drill, DRILL_DEFINE, name);
-    if (!definition || definition >= rule)
-        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "define");
+    if (!definition || definition >= run->rule)
+        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name, "define");
     if (run->depth == DRILL_DEPTH_MAX || run->terms > DRILL_TERMS_MAX)
-        return error_set(&run->error, ERROR_LESSON_LONG, 0, name);
+        return error_set(&run->reader.error, ERROR_LESSON_LONG, 0, name);
     run->depth++;
     bool holds = drill_evaluate(run, definition);
     run->depth--;
     return holds;
 }
 
-static bool drill_evaluate_term(struct drill_evaluation *run, const struct drill_rule *rule,
-                                unsigned at, unsigned end)
-{
-    bool is_negated = strcmp(drill_word(rule, at), "not") == 0;
-    at += is_negated;
-    run->terms++;
-    if (end == at + 1)
-        return drill_evaluate_name(run, rule, drill_word(rule, at)) != is_negated;
-    if (end == at + 2 && strcmp(drill_word(rule, at), "known") == 0)
-        return drill_read_operand(run, rule, at + 1, false, &(struct value){0}) != is_negated;
-    if (end == at + 3)
-        return drill_compare(run, rule, at) != is_negated;
-    return error_set(&run->error, ERROR_DRILL_CONDITION, 0, NULL);
-}
-
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule)
 {
-    bool any = false, all = true;
-    if (rule->condition == rule->condition_end)
-        return true;
-    for (unsigned at = rule->condition, end = at; end <= rule->condition_end; end++) {
-        bool ends_group = end == rule->condition_end || strcmp(drill_word(rule, end), "or") == 0;
-        if (!ends_group && strcmp(drill_word(rule, end), "and") != 0)
-            continue;
-        if (run->is_validating || (all && !any))
-            all = drill_evaluate_term(run, rule, at, end) && all;
-        if (run->is_validating && run->error.id) {
-            run->error.word = (uint16_t)(at < end ? at : at - 1);
-            run->error.byte = 0;
-            return false;
-        }
-        any = any || (ends_group && all);
-        all = all || ends_group;
-        at = end + 1;
-    }
-    return any;
+    const struct drill_rule *outer_rule = run->rule;
+    const struct command *outer_words = run->reader.words;
+    struct command words;
+    command_unpack(&words, rule->words);
+    run->rule = rule;
+    run->reader.words = &words;
+    run->reader.owner = run;
+    run->reader.read_operand = drill_read_operand;
+    run->reader.test_name = drill_evaluate_name;
+
+    const bool holds = judge_holds(&run->reader, rule->condition, rule->condition_end);
+    run->rule = outer_rule;
+    run->reader.words = outer_words;
+    return holds;
 }
 
 bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
@@ -329,9 +289,9 @@ bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
 bool drill_validate_text(const struct drill *drill, const char *text, struct error *error)
 {
     char filled[COMMAND_BYTES];
-    struct drill_evaluation run = {.drill = drill, .is_validating = true};
+    struct drill_evaluation run = {.drill = drill, .reader.is_validating = true};
     drill_fill(&run, &TEXT_CLEARED(filled), text, false);
-    *error = run.error;
+    *error = run.reader.error;
     error->byte = 0;
     return !error->id;
 }
@@ -352,7 +312,7 @@ static bool drill_validate_clients(const struct drill *drill, struct error *erro
 bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rule,
                          struct error *error)
 {
-    struct drill_evaluation run = {.drill = drill, .is_validating = true};
+    struct drill_evaluation run = {.drill = drill, .reader.is_validating = true};
     if (rule->kind == DRILL_TRAFFIC)
         return drill_validate_clients(drill, error);
     for (uint16_t i = 0; i < rule->words->count; i++)
@@ -361,6 +321,6 @@ bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rul
             return false;
         }
     drill_evaluate(&run, rule);
-    *error = run.error;
+    *error = run.reader.error;
     return !error->id;
 }

@@ -1,4 +1,5 @@
 /* Chooses a colleague's hint from the state of the system at the time of the reply. */
+#include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/play/on_call_state.h"
 
 #include <string.h>
@@ -66,10 +67,7 @@ static bool hints_is_recovered(struct oncall *oncall)
 {
     for (uint32_t i = 0; i < oncall->incident->goal_count; i++) {
         const char *condition = oncall->incident->goals[i].condition;
-        bool holds = false;
-        if (condition && !(session_holds(oncall->session, condition, &holds, &(struct value){0},
-                                         &(struct error){0}) &&
-                           holds))
+        if (condition && !judge_check(oncall->session, condition).holds)
             return false;
     }
     return oncall_alerts_cleared(oncall) || (oncall->change_count && !graphs_find_abnormal(oncall));

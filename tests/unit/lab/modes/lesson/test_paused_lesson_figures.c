@@ -8,6 +8,7 @@
 #include "tests/unit/fixtures/scenario_fixture.h"
 
 #include "lab/app/commands/command.h"
+#include "lab/judge/condition.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/app/view/picture.h"
 #include "lab/modes/lesson/steps/frame.h"
@@ -174,17 +175,13 @@ static void a_goal_reports_the_worst_variant(void **state)
     static const char script[] = "machine a\nmachine b\nadd store s on a\n"
                                  "add client c on b to=s rate=100/s arrival=constant\n"
                                  "variant one\nvariant two at 1s kill s\nvariant three\n";
-    struct value measured;
-    struct error error;
-    bool passed;
     assert_true(model_open_script(&lab->model, "x.lab", script, strlen(script)));
     assert_true(model_command(&lab->model, "run 2s"));
     pass_all(lab);
-    assert_true(
-        session_holds(lab->model.session, "c.availability >= 10%", &passed, &measured, &error));
-    assert_true(passed && measured.number < 60 * (int64_t)PERCENT_ONE);
-    assert_true(session_holds(lab->model.session, "c.refused <= 1000", &passed, &measured, &error));
-    assert_true(passed && measured.number > 50);
+    struct judge_reading reading = judge_check(lab->model.session, "c.availability >= 10%");
+    assert_true(reading.holds && reading.value.number < 60 * (int64_t)PERCENT_ONE);
+    reading = judge_check(lab->model.session, "c.refused <= 1000");
+    assert_true(reading.holds && reading.value.number > 50);
     close_lab(lab);
 }
 
