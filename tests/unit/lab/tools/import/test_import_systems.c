@@ -59,7 +59,7 @@ static void a_service_calls_all_its_dependencies(void **unused)
     assert_line(
         "add server shop on shop-host calls=db,cache calls_op=update,get restart_by=docker");
     run_spof();
-    assert_line("3 single points of failure: db, cache, shop");
+    assert_line("3 single points of failure: cache, shop, db");
 }
 
 static void the_client_uses_the_published_port(void **unused)
@@ -69,7 +69,7 @@ static void the_client_uses_the_published_port(void **unused)
     assert_line("add client visitors on users to=shop op=http rate=200/s");
     assert_output_lacks("visitors-2");
     run_spof();
-    assert_line("helper - kill -9 100% 0 0 receives no requests in this run");
+    assert_line("helper - kill -9 100% 0 0 s receives no requests in this run");
     assert_output_lacks("nobody noticed");
 }
 
@@ -248,7 +248,7 @@ static void a_config_server_is_called_at_startup(void **unused)
     import_sample("11-config-server.yml");
     assert_line("add server shop on shop-host calls_at_start=config restart_by=docker");
     run_spof();
-    assert_line("config - kill -9 100% 0 0 only needed at startup");
+    assert_line("config - kill -9 100% 0 0 s only needed at startup");
 }
 
 static void prometheus_rules_are_imported(void **unused)
@@ -389,7 +389,7 @@ static void a_restart_policy_does_not_hide_a_spof(void **unused)
         0);
     assert_run_passes("run 1s\nkill db\nrun 10s\nexpect db.up == 1\n");
     run_spof();
-    assert_line("2 single points of failure: db, blog");
+    assert_line("2 single points of failure: blog, db");
 }
 
 static void containers_follow_docker_at_boot_and_stop(void **unused)
