@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/tui/canvas/canvas.h"
-#include "lab/tui/term/sockets.h"
+#include "lab/tui/term/host.h"
 
 #define PAGE_COLUMNS    80
 #define EXAMPLE_COLUMNS 31 /* The column of an example's description in the overview. */
@@ -51,13 +51,13 @@ static bool starts_manual_section(const struct manual_row *row)
 
 bool manual_offers_serve(void)
 {
-    return sockets_supported();
+    return !host_is_page();
 }
 
 bool manual_offers(const struct manual_row *row)
 {
     const struct manual_row *command = row->type == MANUAL_EXAMPLE ? manual_find(row->name) : row;
-    return sockets_supported() || !command || command->type != MANUAL_COMMAND ||
+    return manual_offers_serve() || !command || command->type != MANUAL_COMMAND ||
            strcmp(command->name, "serve") != 0;
 }
 
@@ -206,8 +206,10 @@ static void append_option(struct text *text, const struct manual_row *row, enum 
 
 const char *manual_no_serve_message(enum language language)
 {
-    return tr(language, "`serve` opens ports for your app and is available only on Linux.",
-              "`serve`는 앱이 접속할 포트를 열어야 하므로 Linux에서만 사용할 수 있습니다.");
+    return tr(language,
+              "`serve` opens ports for your app, which a browser cannot do. Run it in a terminal.",
+              "`serve`는 앱이 접속할 포트를 열어야 하므로 브라우저에서는 사용할 수 없습니다. "
+              "터미널에서 실행하세요.");
 }
 
 void manual_page(struct text *text, const struct manual_row *command, enum language language)

@@ -31,6 +31,23 @@ mergeInto(LibraryManager.library, {
     HEAPU32[composedBytes >>> 2] = composed.length;
     return at;
   },
+  // This replaces lab/base/files/utf16.c, because iconv would add its tables to the download.
+  utf16_decode__deps: ['malloc'],
+  utf16_decode: function (text, bytes) {
+    const encoded = HEAPU8.slice(text >>> 0, (text >>> 0) + HEAPU32[bytes >>> 2]);
+    let decoded;
+    try {
+      decoded = new TextDecoder(encoded[0] === 0xff ? 'utf-16le' : 'utf-16be', { fatal: true }).decode(encoded);
+    } catch (invalid) {
+      return 0;
+    }
+    const utf8 = new TextEncoder().encode(decoded + '\0');
+    const at = _malloc(utf8.length) >>> 0;
+    if (!at) return 0;
+    HEAPU8.set(utf8, at);
+    HEAPU32[bytes >>> 2] = utf8.length - 1;
+    return at;
+  },
   worker_state_begin: function () {
     Module.worker.beginState();
   },

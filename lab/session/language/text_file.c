@@ -3,59 +3,27 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistr.h>
 
 #include "lab/base/errors.h"
 #include "lab/base/files/input_file.h"
+#include "lab/base/files/utf16.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/text_file.h"
 
-/* --- UTF-16 --------------------------------------------------------------------------------- */
-
-enum byte_order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
-
-/* Detects UTF-16 and its byte order from the byte-order mark, or from the NUL bytes in the first
- * two characters. */
-static enum byte_order detect_utf16_order(const unsigned char *at, size_t bytes)
+/* Takes ownership of the text. Invalid UTF-16 stays as it is, so its reader reports where it is not
+ * UTF-8. */
+static char *decode_by_byte_order_mark(char *text, size_t *bytes)
 {
-    if (bytes < 2 || bytes % 2 != 0)
-        return ORDER_NONE;
-    if (at[0] == 0xFF && at[1] == 0xFE)
-        return ORDER_LITTLE;
-    if (at[0] == 0xFE && at[1] == 0xFF)
-        return ORDER_BIG;
-    if (bytes < 4)
-        return ORDER_NONE;
-    if (at[0] && !at[1] && at[2] && !at[3])
-        return ORDER_LITTLE;
-    return !at[0] && at[1] && !at[2] && at[3] ? ORDER_BIG : ORDER_NONE;
+    if (strncmp(text, "\xEF\xBB\xBF", 3) == 0)
+        return memmove(text, text + 3, (*bytes -= 3) + 1);
+    if (strncmp(text, "\xFF\xFE", 2) != 0 && strncmp(text, "\xFE\xFF", 2) != 0)
+        return text;
+    char *decoded = utf16_decode(text, bytes);
+    if (!decoded)
+        return text;
+    free(text);
+    return decoded;
 }
-
-/* Converts UTF-16 to UTF-8. Returns NULL if the conversion fails. */
-static char *convert_utf16_to_utf8(const unsigned char *at, size_t *bytes,
-                                   enum byte_order byte_order)
-{
-    size_t units = *bytes / 2, length = 0;
-    uint16_t *wide = malloc(*bytes + 1);
-    if (!wide)
-        return NULL;
-    for (size_t i = 0; i < units; i++) {
-        unsigned first = at[2 * i], second = at[2 * i + 1];
-        wide[i] =
-            (uint16_t)(byte_order == ORDER_LITTLE ? second << 8 | first : first << 8 | second);
-    }
-    size_t bom_units = wide[0] == 0xFEFF;
-    uint8_t *narrow = u16_to_u8(wide + bom_units, units - bom_units, NULL, &length);
-    free(wide);
-    char *text = narrow ? realloc(narrow, length + 1) : NULL;
-    if (!text)
-        return NULL;
-    text[length] = 0;
-    *bytes = length;
-    return text;
-}
-
-/* --- Reading a file --------------------------------------------------------------------------- */
 
 /* Converts CR-only line endings, which some spreadsheets and old editors write, to LF. */
 static void normalize_cr_line_endings(char *text, size_t bytes)
@@ -105,14 +73,7 @@ char *text_file_read_with_nuls(const char *path, size_t *bytes, struct error *er
         error_set(error, ERROR_NO_FILE, 0, path, strerror(errno));
         return NULL;
     }
-    enum byte_order byte_order = detect_utf16_order((unsigned char *)text, *bytes);
-    char *converted =
-        byte_order ? convert_utf16_to_utf8((unsigned char *)text, bytes, byte_order) : NULL;
-    if (converted)
-        free(text);
-    else if (*bytes >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0)
-        memmove(text, text + 3, (*bytes -= 3) + 1);
-    text = converted ? converted : text;
+    text = decode_by_byte_order_mark(text, bytes);
     normalize_cr_line_endings(text, *bytes);
     return text;
 }

@@ -1,6 +1,6 @@
 /*
  * Reads text files in the encodings that editors save: UTF-8 with or without a byte-order mark, and
- * UTF-16 as Windows writes it.
+ * UTF-16 with one.
  */
 #ifndef LAB_SESSION_LANGUAGE_TEXT_FILE_H
 #define LAB_SESSION_LANGUAGE_TEXT_FILE_H

@@ -47,10 +47,6 @@ int serve_parse_arguments(int argc, char **argv, enum language language,
 {
     struct option_context option_context = {arguments, language};
     *arguments = (struct serve_arguments){0};
-    if (serve_unavailable_reason(language)) {
-        fprintf(stderr, "outage: %s\n", serve_unavailable_reason(language));
-        return STATUS_WRONG;
-    }
     int file = batch_options("serve", argc, argv,
                              &(struct option_taker){language, apply_serve_option, &option_context});
     if (!file)

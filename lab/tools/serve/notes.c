@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/cli/manual.h"
 #include "lab/tools/serve/serve.h"
 #include "sim/machine/machine.h"
 #include "sim/net/external_ports.h"
@@ -34,9 +35,9 @@ static void append_half_open_note(struct text *to, const struct serve_half_open 
         {" 1 has no keepalive and will hang unless the app pings.",
          " {0} have no keepalive and will hang unless the app pings.",
          " {0}개는 keepalive가 없어, 앱이 PING을 보내지 않으면 계속 멈춰 있습니다."},
-        {" 1 socket cannot be inspected; it may be in a container.",
-         " {0} sockets cannot be inspected; they may be in a container.",
-         " {0}개는 소켓을 확인할 수 없습니다(컨테이너 내부일 수 있음)."}};
+        {" 1 socket cannot be inspected, as in a container or on macOS.",
+         " {0} sockets cannot be inspected, as in a container or on macOS.",
+         " {0}개는 소켓을 확인할 수 없습니다(컨테이너 내부 또는 macOS)."}};
     const uint32_t counts[] = {half_open->subscribers + half_open->blocked,
                                half_open->subscribers,
                                half_open->blocked,
@@ -111,4 +112,9 @@ void serve_append_note(struct text *to, enum serve_note note, const struct world
         append_password_note(to, world, language);
     else
         append_disk_full_note(to, world, language);
+}
+
+const char *serve_unavailable_reason(enum language language)
+{
+    return manual_offers_serve() ? NULL : manual_no_serve_message(language);
 }

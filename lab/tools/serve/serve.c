@@ -8,18 +8,12 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/cli/manual.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/tools/serve/serve_state.h"
 
 #define SLICE_EVENTS 2000
 /* Maximum wall-clock time to simulate before apps and user input are served again. */
 #define CATCH_UP_MAX_NS (20 * MS_NS)
-
-const char *serve_unavailable_reason(enum language language)
-{
-    return sockets_supported() ? NULL : manual_no_serve_message(language);
-}
 
 struct serve *serve_open(struct session *session, const struct serve_options *options,
                          struct error *error)
@@ -46,7 +40,7 @@ struct serve *serve_open(struct session *session, const struct serve_options *op
     serve->now_ns = session_now(session);
     pace_begin(&serve->pace, options->wall_ns(), serve->now_ns);
     ports_update(serve);
-    sockets_wake(serve->sockets, options->wall_ns());
+    streams_wake(sockets_streams(serve->sockets), options->wall_ns());
     return serve;
 }
 
@@ -72,7 +66,7 @@ void serve_update_ports(struct serve *serve)
 
 int serve_descriptor(const struct serve *serve)
 {
-    return sockets_descriptor(serve->sockets);
+    return streams_descriptor(sockets_streams(serve->sockets));
 }
 
 uint32_t serve_speed(const struct serve *serve)
@@ -125,7 +119,7 @@ static void schedule_next_wakeup(struct serve *serve)
         uint64_t wall_ns = next_ns == TIME_NEVER ? wakeup_ns : pace_wall_ns(&serve->pace, next_ns);
         wakeup_ns = wall_ns < wakeup_ns ? wall_ns : wakeup_ns;
     }
-    sockets_wake(serve->sockets, wakeup_ns);
+    streams_wake(sockets_streams(serve->sockets), wakeup_ns);
 }
 
 /* The simulation catches up before the sockets are read, so that requests arrive at the current
@@ -134,7 +128,7 @@ bool serve_turn(struct serve *serve)
 {
     handle_clock_change(serve);
     bool running = catch_up(serve);
-    sockets_turn(serve->sockets);
+    streams_poll(sockets_streams(serve->sockets));
     running = running && catch_up(serve);
     app_connections_poll(serve);
     half_open_update(serve);

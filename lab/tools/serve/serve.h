@@ -88,8 +88,7 @@ struct serve_arguments {
     uint16_t port;          /* 0 if no port was given. */
     struct targets through; /* Real servers to proxy instead of serving a world. */
 };
-/* Returns a sentence that explains why `serve` is unavailable on this platform, or NULL if it is
- * available. */
+/* Returns a sentence that explains why `serve` is unavailable in the page, and otherwise NULL. */
 const char *serve_unavailable_reason(enum language language);
 /* Parses the arguments after `serve`. Returns 0 on success; otherwise prints the reason and
  * returns the exit status. */

@@ -1,107 +1,121 @@
-/* Manages the connections of sockets.h with epoll. The listening ports are in sockets_ports.c. */
+/* Numbers the connections of sockets.h, and buffers what they send. */
 #include "lab/tui/term/sockets.h"
 
-#include <errno.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/epoll.h>
-#include <sys/resource.h>
-#include <sys/socket.h>
-#include <sys/timerfd.h>
-#include <unistd.h>
 
-#include "lab/tui/term/sockets_state.h"
+#include "lab/base/files/alloc.h"
 
 #define READ_BUFFER_BYTES (64u << 10) /* Maximum read per connection and iteration. */
 #define KEPT_BYTES        (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
-#define EVENTS            256
+#define ACCEPT_BATCH_MAX  64
+#define FIRST_PORT_TAG    (SOCKETS_MAX + 2) /* The lower tags are the numbers of connections. */
+
+struct connection {
+    struct stream *stream; /* NULL if the slot is unused. */
+    char *unsent;          /* The unsent data is the range from `sent` to `bytes`. */
+    size_t sent, bytes, capacity;
+    bool needs_flush; /* Has data queued in this iteration. */
+    bool is_blocked;  /* The kernel accepted only part of the data. */
+    bool is_read_paused;
+    bool ended;     /* No more input will be read. */
+    bool finishing; /* Close once all data has been sent. */
+};
+
+struct sockets {
+    struct sockets_callbacks callbacks;
+    struct streams *streams;
+    struct connection connections[SOCKETS_MAX];
+    uint32_t flush_list[SOCKETS_MAX];
+    uint32_t flush_count;
+    struct stream_port ports[PORTS_MAX];
+    char read_buffer[READ_BUFFER_BYTES];
+};
 
 static struct connection *connection_of(struct sockets *sockets, uint32_t number)
 {
-    struct connection *connection =
-        number == 0 || number > SOCKETS_MAX ? NULL : &sockets->connections[number - 1];
-    return connection && connection->descriptor >= 0 ? connection : NULL;
+    if (number == 0 || number > SOCKETS_MAX || !sockets->connections[number - 1].stream)
+        return NULL;
+    return &sockets->connections[number - 1];
 }
 
-/* --- Event registration ----------------------------------------------------------------------- */
-
-static void update_epoll_events(struct sockets *sockets, uint32_t number)
+int sockets_connection_descriptor(struct sockets *sockets, uint32_t number)
 {
-    struct connection *connection = connection_of(sockets, number);
-    uint32_t wanted = (connection->is_read_paused || connection->ended ? 0 : EPOLLIN) |
-                      (connection->is_blocked ? EPOLLOUT : 0);
-    struct epoll_event event = {.events = wanted, .data.u32 = number};
-    if (wanted == connection->epoll_events)
-        return;
-    connection->epoll_events = wanted;
-    epoll_ctl(sockets->epoll, EPOLL_CTL_MOD, connection->descriptor, &event);
+    const struct connection *connection = connection_of(sockets, number);
+    return connection ? stream_descriptor(connection->stream) : -1;
 }
 
-void sockets_wake(struct sockets *sockets, uint64_t wall_ns)
+static void connection_watch(const struct connection *connection)
 {
-    struct itimerspec when = {.it_value = {.tv_sec = (time_t)(wall_ns / 1000000000),
-                                           .tv_nsec = (long)(wall_ns % 1000000000)}};
-    if (wall_ns == sockets->wakeup_ns)
-        return;
-    sockets->wakeup_ns = wall_ns;
-    timerfd_settime(sockets->timer, TFD_TIMER_ABSTIME, &when, NULL);
+    stream_watch(connection->stream, !connection->is_read_paused && !connection->ended,
+                 connection->is_blocked);
 }
 
-int sockets_descriptor(const struct sockets *sockets)
+static void connection_release(struct connection *connection, bool reset)
 {
-    return sockets->epoll;
-}
-
-/* --- Connections ------------------------------------------------------------------------------ */
-
-static void release_socket_connection(struct connection *connection)
-{
-    close(connection->descriptor);
+    stream_close(connection->stream, reset);
     free(connection->unsent);
-    *connection = (struct connection){.descriptor = -1};
-}
-
-void sockets_connected(struct sockets *sockets, int descriptor, uint32_t port)
-{
-    static const char full[] = "-ERR max number of clients reached\r\n";
-    const int on = 1;
-    uint32_t number = 1;
-    while (number <= SOCKETS_MAX && connection_of(sockets, number))
-        number++;
-    struct epoll_event event = {.events = EPOLLIN, .data.u32 = number};
-    if (number > SOCKETS_MAX || epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, descriptor, &event) != 0) {
-        (void)!write(descriptor, full, sizeof full - 1);
-        close(descriptor);
-        return;
-    }
-    setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    sockets->connections[number - 1] =
-        (struct connection){.descriptor = descriptor, .epoll_events = EPOLLIN};
-    sockets->callbacks.on_open(sockets->callbacks.user, number, port);
+    *connection = (struct connection){0};
 }
 
 static void handle_peer_disconnect(struct sockets *sockets, uint32_t number)
 {
     bool closed_by_owner = connection_of(sockets, number)->finishing;
-    release_socket_connection(connection_of(sockets, number));
+    connection_release(connection_of(sockets, number), false);
     if (!closed_by_owner)
         sockets->callbacks.on_end(sockets->callbacks.user, number, true);
 }
 
+/* --- Ports ------------------------------------------------------------------------------------ */
+
+static void accept_connections(struct sockets *sockets, uint32_t port_index)
+{
+    static const char full[] = "-ERR max number of clients reached\r\n";
+    for (int i = 0; i < ACCEPT_BATCH_MAX; i++) {
+        uint32_t number = 1;
+        while (connection_of(sockets, number))
+            number++;
+        struct stream *stream = stream_accept(&sockets->ports[port_index], number, &(uint16_t){0});
+        if (!stream)
+            return;
+        if (number > SOCKETS_MAX) {
+            stream_write(stream, full, sizeof full - 1);
+            stream_close(stream, false);
+            continue;
+        }
+        sockets->connections[number - 1] = (struct connection){.stream = stream};
+        connection_watch(connection_of(sockets, number));
+        sockets->callbacks.on_open(sockets->callbacks.user, number, port_index);
+    }
+}
+
+bool sockets_bind_port(struct sockets *sockets, uint32_t port_index, uint16_t port)
+{
+    return stream_port_open(sockets->streams, &sockets->ports[port_index], port,
+                            FIRST_PORT_TAG + port_index) &&
+           sockets_set_port(sockets, port_index, PORT_REFUSING);
+}
+
+bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_state state)
+{
+    if (state == PORT_SILENT && sockets->ports[port_index].state == PORT_OPEN)
+        accept_connections(sockets, port_index); /* Their handshakes are already complete. */
+    return stream_port_set(&sockets->ports[port_index], state);
+}
+
+/* --- Connections ------------------------------------------------------------------------------ */
+
 static void read_piece(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
-    ssize_t bytes = recv(connection->descriptor, sockets->read_buffer, READ_BUFFER_BYTES, 0);
+    long bytes = stream_read(connection->stream, sockets->read_buffer, READ_BUFFER_BYTES);
     if (bytes > 0) {
         sockets->callbacks.on_data(sockets->callbacks.user, number, sockets->read_buffer,
                                    (size_t)bytes);
     } else if (bytes == 0) {
         connection->ended = true;
-        update_epoll_events(sockets, number);
         sockets->callbacks.on_end(sockets->callbacks.user, number, false);
-    } else if (errno != EAGAIN && errno != EINTR) {
+    } else if (bytes == STREAM_BROKEN) {
         handle_peer_disconnect(sockets, number);
     }
 }
@@ -111,15 +125,13 @@ static void send_unsent(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
     while (connection->sent < connection->bytes) {
-        ssize_t sent = send(connection->descriptor, connection->unsent + connection->sent,
-                            connection->bytes - connection->sent, MSG_NOSIGNAL);
-        if (sent < 0 && errno == EINTR)
-            continue;
-        if (sent < 0 && errno != EAGAIN) {
+        long sent = stream_write(connection->stream, connection->unsent + connection->sent,
+                                 connection->bytes - connection->sent);
+        if (sent == STREAM_BROKEN) {
             handle_peer_disconnect(sockets, number);
             return;
         }
-        if (sent < 0)
+        if (sent == STREAM_WOULD_BLOCK)
             break;
         connection->sent += (size_t)sent;
     }
@@ -134,10 +146,10 @@ static void send_unsent(struct sockets *sockets, uint32_t number)
     }
     connection->is_blocked = is_blocked;
     if (!is_blocked && connection->finishing) {
-        release_socket_connection(connection);
+        connection_release(connection, false);
         return;
     }
-    update_epoll_events(sockets, number);
+    connection_watch(connection);
     if (changed && !connection->finishing)
         sockets->callbacks.on_blocked(sockets->callbacks.user, number, is_blocked);
 }
@@ -191,7 +203,7 @@ void sockets_set_reading(struct sockets *sockets, uint32_t number, bool enabled)
     if (!connection)
         return;
     connection->is_read_paused = !enabled;
-    update_epoll_events(sockets, number);
+    connection_watch(connection);
 }
 
 void sockets_finish(struct sockets *sockets, uint32_t number)
@@ -203,92 +215,64 @@ void sockets_finish(struct sockets *sockets, uint32_t number)
     if (!connection->is_blocked)
         send_unsent(sockets, number);
     else
-        update_epoll_events(sockets, number);
+        connection_watch(connection);
 }
 
 void sockets_reset(struct sockets *sockets, uint32_t number)
 {
-    static const struct linger no_linger = {.l_onoff = 1};
     struct connection *connection = connection_of(sockets, number);
     if (!connection)
         return;
     if (connection->bytes > connection->sent) /* This data precedes the reset. */
-        (void)!send(connection->descriptor, connection->unsent + connection->sent,
-                    connection->bytes - connection->sent, MSG_NOSIGNAL);
-    setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &no_linger, sizeof no_linger);
-    release_socket_connection(connection);
+        stream_write(connection->stream, connection->unsent + connection->sent,
+                     connection->bytes - connection->sent);
+    connection_release(connection, true);
 }
 
 /* --- Event loop and lifecycle ----------------------------------------------------------------- */
 
-void sockets_turn(struct sockets *sockets)
+static void on_socket_event(void *user, const struct stream_event *event)
 {
-    struct epoll_event events[EVENTS];
-    int count = epoll_wait(sockets->epoll, events, EVENTS, 0);
-    for (int i = 0; i < count; i++) {
-        uint32_t tag = events[i].data.u32;
-        if (tag == TIMER_EVENT_TAG)
-            sockets->wakeup_ns = 0; /* No read is needed, because rearming clears the timer. */
-        else if (tag >= FIRST_PORT_TAG)
-            sockets_accept(sockets, tag - FIRST_PORT_TAG);
-        else if (connection_of(sockets, tag) && (events[i].events & EPOLLOUT))
-            send_unsent(sockets, tag);
-        else if (connection_of(sockets, tag) && connection_of(sockets, tag)->ended)
-            handle_peer_disconnect(sockets, tag); /* The client no longer reads either. */
-        else if (connection_of(sockets, tag))
-            read_piece(sockets, tag);
-    }
-}
-
-/* Raises the descriptor limit, because many systems default to 1,024 but allow more on request. */
-static void raise_descriptor_limit(void)
-{
-    struct rlimit limit;
-    const rlim_t wanted = SOCKETS_MAX + 200;
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted)
+    struct sockets *sockets = user;
+    const uint32_t number = event->tag;
+    if (number >= FIRST_PORT_TAG) {
+        accept_connections(sockets, number - FIRST_PORT_TAG);
         return;
-    limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
-    setrlimit(RLIMIT_NOFILE, &limit);
-}
+    }
 
-bool sockets_supported(void)
-{
-    return true;
+    const struct connection *connection = connection_of(sockets, number);
+    if (event->writable && connection->is_blocked)
+        send_unsent(sockets, number);
+    else if (event->broken && connection->ended)
+        handle_peer_disconnect(sockets, number); /* The client no longer reads either. */
+    else if (event->readable && !connection->ended)
+        read_piece(sockets, number);
+    if (connection->stream)
+        connection_watch(connection);
 }
 
 struct sockets *sockets_open(const struct sockets_callbacks *callbacks)
 {
-    struct sockets *sockets = calloc(1, sizeof *sockets);
-    if (!sockets)
-        return NULL;
-    raise_descriptor_limit();
+    struct sockets *sockets = xcalloc(1, sizeof *sockets);
     sockets->callbacks = *callbacks;
-    sockets->read_buffer = malloc(READ_BUFFER_BYTES);
-    sockets->epoll = epoll_create1(EPOLL_CLOEXEC);
-    sockets->timer = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
-    for (uint32_t i = 0; i < SOCKETS_MAX; i++)
-        sockets->connections[i].descriptor = -1;
-    for (uint32_t i = 0; i < PORTS_MAX; i++)
-        sockets->ports[i] = (struct port){.descriptor = -1, .filler = -1};
-    struct epoll_event event = {.events = EPOLLIN, .data.u32 = TIMER_EVENT_TAG};
-    if (sockets->read_buffer && sockets->epoll >= 0 && sockets->timer >= 0 &&
-        epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, sockets->timer, &event) == 0)
+    sockets->streams = streams_open(SOCKETS_MAX, on_socket_event, sockets);
+    if (sockets->streams)
         return sockets;
-    sockets_close(sockets);
+    free(sockets);
     return NULL;
+}
+
+struct streams *sockets_streams(const struct sockets *sockets)
+{
+    return sockets->streams;
 }
 
 void sockets_close(struct sockets *sockets)
 {
-    if (!sockets)
-        return;
     for (uint32_t number = 1; number <= SOCKETS_MAX; number++)
         sockets_reset(sockets, number);
-    sockets_close_ports(sockets);
-    if (sockets->timer >= 0)
-        close(sockets->timer);
-    if (sockets->epoll >= 0)
-        close(sockets->epoll);
-    free(sockets->read_buffer);
+    for (uint32_t i = 0; i < PORTS_MAX; i++)
+        stream_port_close(&sockets->ports[i]);
+    streams_close(sockets->streams);
     free(sockets);
 }

@@ -2,23 +2,21 @@
  * A non-blocking TCP server for other programs on this computer. It always listens on 127.0.0.1,
  * which cannot be changed.
  *
- * No call blocks. The caller watches sockets_descriptor, calls sockets_turn to read, and then calls
- * sockets_flush to write the responses of the whole iteration. Each connection gets the lowest free
- * number, starting at 1.
+ * No call blocks. The caller watches the descriptor of sockets_streams, calls streams_poll to read,
+ * and then calls sockets_flush to write the responses of the whole iteration. Each connection gets
+ * the lowest free number, starting at 1.
  */
 #ifndef LAB_TUI_TERM_SOCKETS_H
 #define LAB_TUI_TERM_SOCKETS_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
+#include "lab/tui/term/sockets_streams.h"
 
 #define SOCKETS_MAX 1000u /* Maximum number of connections. */
 #define PORTS_MAX   64u
 
 struct sockets;
 
-/* Called by sockets_turn and sockets_flush. */
+/* Called by streams_poll and sockets_flush. */
 struct sockets_callbacks {
     void *user;
     void (*on_open)(void *user, uint32_t number, uint32_t port); /* `port` is the port's index. */
@@ -31,31 +29,15 @@ struct sockets_callbacks {
     void (*on_blocked)(void *user, uint32_t number, bool is_blocked);
 };
 
-/* Returns false on macOS and in the browser, where the help and the screens do not offer
- * `serve`. */
-bool sockets_supported(void);
-
 /* Returns NULL and sets errno on failure. */
 struct sockets *sockets_open(const struct sockets_callbacks *callbacks);
 void sockets_close(struct sockets *sockets); /* Resets the open connections. */
 
-/* Returns a descriptor that is readable when sockets_turn has work or the time set by
- * sockets_wake has come. */
-int sockets_descriptor(const struct sockets *sockets);
-/* Sets the next wakeup on the monotonic clock. Call it after each sockets_turn, because an
- * expired time keeps the descriptor readable. */
-void sockets_wake(struct sockets *sockets, uint64_t wall_ns);
-void sockets_turn(struct sockets *sockets);
+struct streams *sockets_streams(const struct sockets *sockets);
 void sockets_flush(struct sockets *sockets);
 
 /* --- Ports ------------------------------------------------------------------------------------ */
 
-/* How a port responds to a new connection. */
-enum port_state {
-    PORT_REFUSING,
-    PORT_OPEN,
-    PORT_SILENT /* No response, like a machine without power. */
-};
 /* Binds a port, which refuses connections at first. Returns false and sets errno on failure, for
  * example if the port is in use. */
 bool sockets_bind_port(struct sockets *sockets, uint32_t port_index, uint16_t port);
@@ -72,10 +54,13 @@ void sockets_set_reading(struct sockets *sockets, uint32_t number,
 void sockets_finish(struct sockets *sockets, uint32_t number);
 void sockets_reset(struct sockets *sockets, uint32_t number);
 
-/* --- The app's end of a connection (sockets_peers_linux.c) ------------------------------------ */
+/* --- The app's end of a connection (sockets_host_*.c) ----------------------------------------- */
+
+/* Returns -1 if the number is not in use. */
+int sockets_connection_descriptor(struct sockets *sockets, uint32_t number);
 
 enum peer_keepalive {
-    /* The socket is not in this computer's table, for example because it is in a container. */
+    /* The socket is not in this computer's table, as in a container or on macOS. */
     PEER_UNKNOWN,
     PEER_NO_KEEPALIVE,
     PEER_KEEPALIVE

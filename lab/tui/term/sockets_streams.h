@@ -1,11 +1,16 @@
 /*
- * Non-blocking loopback TCP streams for a proxy, which accepts and opens them and decides when to
- * read and write. A stream is represented by its descriptor.
+ * Non-blocking TCP streams and listening ports on the loopback interface. libuv reports when they
+ * are ready, and the owner decides when to read and write.
  */
 #ifndef LAB_TUI_TERM_SOCKETS_STREAMS_H
 #define LAB_TUI_TERM_SOCKETS_STREAMS_H
 
-#include "lab/tui/term/sockets.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct streams;
+struct stream;
 
 /* A loopback address. The type cannot represent any other address. */
 struct loopback {
@@ -14,52 +19,66 @@ struct loopback {
     uint16_t port;
 };
 
-struct streams {
-    int descriptor; /* Readable when events are pending or the streams_wake time has come. */
-    int timer, spare;
-    uint64_t wakeup_ns;
-};
-bool streams_open(struct streams *streams); /* Returns false and sets errno on failure. */
-void streams_close(struct streams *streams);
-void streams_wake(struct streams *streams, uint64_t wall_ns); /* 0 cancels the wakeup. */
-
-/* Events are edge-triggered: read or write until STREAM_WOULD_BLOCK before expecting another. */
-#define STREAM_EVENTS 256
+/* An event repeats while it is true and watched. `closed` and `broken` need no watching. */
 struct stream_event {
     uint32_t tag;
-    bool readable, writable, closed;
+    bool readable, writable;
+    bool closed; /* The peer has stopped sending, although some data may still be unread. */
+    bool broken; /* The connection failed. Every other flag is then set, too. */
 };
-int streams_events(struct streams *streams, struct stream_event events[STREAM_EVENTS]);
+typedef void stream_callback(void *user, const struct stream_event *event);
+
+/* Also raises the limit of open files for `max_streams`. Returns NULL and sets errno on failure. */
+struct streams *streams_open(uint32_t max_streams, stream_callback *on_event, void *user);
+void streams_close(struct streams *streams); /* Close every stream and port first. */
+/* Returns a descriptor that is readable when streams_poll has work or the wakeup time has come. */
+int streams_descriptor(const struct streams *streams);
+/* Reports the pending events without waiting. Call streams_wake afterwards, because an expired
+ * wakeup keeps the descriptor readable. */
+void streams_poll(struct streams *streams);
+void streams_wake(struct streams *streams, uint64_t wall_ns); /* 0 cancels the wakeup. */
+
+/* How a port responds to a new connection. */
+enum port_state {
+    PORT_REFUSING,
+    PORT_OPEN,
+    PORT_SILENT /* No response, like a machine without power. */
+};
 
 /* A listening port on 127.0.0.1, which is readable while a connection is pending. */
 struct stream_port {
-    int descriptor, filler;
+    struct streams *streams;
+    struct stream *listener;
+    struct stream *filler; /* Our own connection in the accept queue of a silent port. */
     uint32_t tag;
     uint16_t number;
     enum port_state state;
 };
-/* Returns false and sets errno on failure. */
+/* Returns false and sets errno on failure, for example if the port is in use. */
 bool stream_port_open(struct streams *streams, struct stream_port *port, uint16_t number,
                       uint32_t tag);
-/* Changes the port's state. Returns false if another program took the port while it was
- * refusing. */
-bool stream_port_set(struct streams *streams, struct stream_port *port, enum port_state state);
-void stream_port_close(struct stream_port *port);
+/* Returns false if another program took the port while it was refusing. */
+bool stream_port_set(struct stream_port *port, enum port_state state);
+void stream_port_close(struct stream_port *port); /* Also accepts a zeroed port. */
 
-enum { STREAM_WOULD_BLOCK = -1, STREAM_BROKEN = -2, STREAM_NO_DESCRIPTORS = -3 };
-/* Returns a stream or STREAM_WOULD_BLOCK. Returns STREAM_NO_DESCRIPTORS if descriptors ran out
- * and the connection was reset. */
-int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag,
-                  uint16_t *source_port);
-/* Starts connecting and returns a stream, STREAM_BROKEN or STREAM_NO_DESCRIPTORS. Once the
- * stream is writable, check stream_is_connected. */
-int stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag);
-bool stream_is_connected(int stream);
+/* Returns whether the call that has just returned NULL ran out of descriptors. */
+bool stream_lacks_descriptors(void);
+/* Returns NULL if no connection is pending or descriptors ran out. */
+struct stream *stream_accept(struct stream_port *port, uint32_t tag, uint16_t *source_port);
+/* Resets a pending connection even if descriptors ran out. Returns false if there was none. */
+bool stream_port_reject(struct stream_port *port);
+/* Starts connecting, or returns NULL. Once the stream is writable, check stream_is_connected. */
+struct stream *stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag);
+bool stream_is_connected(const struct stream *stream);
+int stream_descriptor(const struct stream *stream);
+void stream_watch(struct stream *stream, bool readable, bool writable);
+
+enum { STREAM_WOULD_BLOCK = -1, STREAM_BROKEN = -2 };
 /* These return a byte count, STREAM_WOULD_BLOCK or STREAM_BROKEN. A read of 0 bytes means end of
  * stream. */
-long stream_read(int stream, char *at, size_t bytes);
-long stream_write(int stream, const char *at, size_t bytes);
-void stream_finish(int stream); /* Sends a FIN. Reading continues. */
-void stream_close(int stream, bool reset);
+long stream_read(struct stream *stream, char *at, size_t bytes);
+long stream_write(struct stream *stream, const char *at, size_t bytes);
+void stream_finish(struct stream *stream);            /* Sends a FIN. Reading continues. */
+void stream_close(struct stream *stream, bool reset); /* Also accepts NULL, and keeps errno. */
 
 #endif

@@ -8,6 +8,8 @@
 #define PROXY_PORT_ATTEMPTS 100u
 #define ACCEPTS_MAX         64 /* Per event and loop iteration. */
 
+static stream_callback on_proxy_socket_event;
+
 /* Opens the listening port of endpoint `i`, and stores the last port attempted in `last_port`. */
 static bool endpoint_listen(struct proxy *proxy, uint32_t i, uint16_t *last_port)
 {
@@ -24,7 +26,7 @@ static bool endpoint_listen(struct proxy *proxy, uint32_t i, uint16_t *last_port
         *last_port = (uint16_t)port;
         errno = EADDRINUSE;
         if (port <= UINT16_MAX && !targets_have_port(&proxy->targets, port) &&
-            stream_port_open(&proxy->streams, &endpoint->port, *last_port, i))
+            stream_port_open(proxy->streams, &endpoint->port, *last_port, i))
             return true;
     }
     return false;
@@ -35,7 +37,9 @@ struct proxy *fault_proxy_open(const struct targets *targets,
 {
     struct proxy *proxy = calloc(1, sizeof *proxy);
     *failed = 0;
-    if (!proxy || !streams_open(&proxy->streams)) {
+    if (proxy)
+        proxy->streams = streams_open(SIDES * FAULT_PROXY_LINKS_MAX, on_proxy_socket_event, proxy);
+    if (!proxy || !proxy->streams) {
         free(proxy);
         return NULL;
     }
@@ -61,13 +65,13 @@ void fault_proxy_close(struct proxy *proxy)
     for (uint32_t i = 0; i < proxy->used; i++)
         if (proxy->links[i].open)
             link_close(proxy, &proxy->links[i], true);
-    streams_close(&proxy->streams);
+    streams_close(proxy->streams);
     free(proxy);
 }
 
 int fault_proxy_descriptor(const struct proxy *proxy)
 {
-    return proxy->streams.descriptor;
+    return streams_descriptor(proxy->streams);
 }
 
 uint32_t fault_proxy_endpoint_count(const struct proxy *proxy)
@@ -87,20 +91,20 @@ static bool endpoint_accept(struct proxy *proxy, uint32_t endpoint_index)
 {
     uint32_t index = proxy->first_free ? proxy->first_free - 1 : proxy->used;
     uint16_t source_port = 0;
-    int stream = stream_accept(&proxy->streams, &proxy->endpoints[endpoint_index].port,
-                               link_tag(index, APP), &source_port);
-    if (stream == STREAM_WOULD_BLOCK)
+    struct stream_port *port = &proxy->endpoints[endpoint_index].port;
+    struct stream *stream = stream_accept(port, link_tag(index, APP), &source_port);
+    /* Without descriptors, a connection would stay in the queue and wake the loop forever. */
+    if (!stream && !(stream_lacks_descriptors() && stream_port_reject(port)))
         return false;
-    if (stream < 0 || index == FAULT_PROXY_LINKS_MAX) {
-        if (stream >= 0)
-            stream_close(stream, true);
+    if (!stream || index == FAULT_PROXY_LINKS_MAX) {
+        stream_close(stream, true);
         endpoint_count_rejection(proxy, endpoint_index);
         return true;
     }
     struct link *link = &proxy->links[index];
     proxy->used += !proxy->first_free;
     proxy->first_free = link->next_free;
-    *link = (struct link){.sides = {{.stream = stream}, {.stream = -1}},
+    *link = (struct link){.sides = {{.stream = stream, .writable = true}},
                           .open = true,
                           .state = LINK_IDLE,
                           .source_port = source_port,
@@ -123,29 +127,29 @@ static void service_due_links(struct proxy *proxy)
         link_pump(proxy, link);
     }
     uint64_t next_ns = proxy->due_count ? proxy->due[1]->due_ns : DUE_NEVER;
-    streams_wake(&proxy->streams, next_ns == DUE_NEVER ? 0 : next_ns ? next_ns : 1);
+    streams_wake(proxy->streams, next_ns == DUE_NEVER ? 0 : next_ns ? next_ns : 1);
 }
 
-/* All events are recorded before any connection is closed, so an event never applies to an
- * earlier connection in the same slot. */
+static void on_proxy_socket_event(void *user, const struct stream_event *event)
+{
+    struct proxy *proxy = user;
+    if (event->tag < TARGETS_MAX) {
+        for (int i = 0; i < ACCEPTS_MAX && endpoint_accept(proxy, event->tag); i++)
+            continue;
+        return;
+    }
+    uint32_t tag = event->tag - TARGETS_MAX;
+    struct link *link = &proxy->links[tag / SIDES];
+    link->sides[tag % SIDES].readable |= event->readable;
+    link->sides[tag % SIDES].writable |= event->writable;
+    link->app_closed |= tag % SIDES == APP && event->closed;
+    link_schedule(proxy, link, 0);
+}
+
 void fault_proxy_poll(struct proxy *proxy)
 {
-    struct stream_event events[STREAM_EVENTS];
-    int count = streams_events(&proxy->streams, events);
     proxy->now_ns = proxy->options.wall_ns();
-    for (const struct stream_event *event = events; event < events + count; event++) {
-        if (event->tag < TARGETS_MAX) {
-            for (int i = 0; i < ACCEPTS_MAX && endpoint_accept(proxy, event->tag); i++)
-                continue;
-            continue;
-        }
-        uint32_t tag = event->tag - TARGETS_MAX;
-        struct link *link = &proxy->links[tag / SIDES];
-        link->sides[tag % SIDES].readable |= event->readable;
-        link->sides[tag % SIDES].writable |= event->writable;
-        link->app_closed |= tag % SIDES == APP && event->closed;
-        link_schedule(proxy, link, 0);
-    }
+    streams_poll(proxy->streams);
     service_due_links(proxy);
 }
 
@@ -170,10 +174,9 @@ bool fault_proxy_set(struct proxy *proxy, uint32_t endpoint_index, enum line_sta
     if (endpoint->state == state)
         return true;
     fault_proxy_poll(proxy); /* Handle the bytes that arrived under the old state. */
-    if (!stream_port_set(&proxy->streams, &endpoint->port,
-                         state == ENDPOINT_PARTITIONED ? PORT_SILENT
-                         : state == ENDPOINT_KILLED    ? PORT_REFUSING
-                                                       : PORT_OPEN))
+    if (!stream_port_set(&endpoint->port, state == ENDPOINT_PARTITIONED ? PORT_SILENT
+                                          : state == ENDPOINT_KILLED    ? PORT_REFUSING
+                                                                        : PORT_OPEN))
         return false;
     for (uint32_t i = 0; endpoint->state == ENDPOINT_PARTITIONED && i < proxy->used; i++)
         if (proxy->links[i].open && proxy->links[i].endpoint_index == endpoint_index)

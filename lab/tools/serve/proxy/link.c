@@ -45,8 +45,7 @@ void link_close(struct proxy *proxy, struct link *link, bool reset)
     for (struct side *side = link->sides; side < link->sides + SIDES; side++) {
         while (side->first)
             drop_first_chunk(proxy, side);
-        if (side->stream >= 0)
-            stream_close(side->stream, reset);
+        stream_close(side->stream, reset);
     }
     link_schedule(proxy, link, DUE_NEVER);
     *link = (struct link){.next_free = proxy->first_free};
@@ -118,7 +117,7 @@ static bool server_connect(struct proxy *proxy, struct link *link)
 {
     const struct target *target = &proxy->targets.items[link->endpoint_index];
     struct side *server = &link->sides[SERVER];
-    if (server->stream >= 0) {
+    if (server->stream) {
         if (!server->writable)
             return true;
         link->connected = stream_is_connected(server->stream);
@@ -127,20 +126,18 @@ static bool server_connect(struct proxy *proxy, struct link *link)
             return true;
         }
         stream_close(server->stream, true);
-        *server = (struct side){.stream = -1};
+        *server = (struct side){0};
     }
     while (link->connect_attempts < 1 + target->is_localhost) {
         struct loopback to = target->address;
         to.is_ipv6 |= link->connect_attempts++ > 0;
-        int stream =
-            stream_connect(&proxy->streams, &to, link_tag((uint32_t)(link - proxy->links), SERVER));
-        if (stream == STREAM_NO_DESCRIPTORS) {
+        server->stream =
+            stream_connect(proxy->streams, &to, link_tag((uint32_t)(link - proxy->links), SERVER));
+        if (server->stream)
+            return true;
+        if (stream_lacks_descriptors()) {
             endpoint_count_rejection(proxy, link->endpoint_index);
             return false;
-        }
-        if (stream >= 0) {
-            server->stream = stream;
-            return true;
         }
     }
     record_server_state(proxy, link->endpoint_index, true);
@@ -294,6 +291,10 @@ void link_pump(struct proxy *proxy, struct link *link)
         link_close(proxy, link, reset || link->lost_response);
         return;
     }
+    /* A socket that is known to be ready is not watched, or it would wake the loop forever. */
+    for (struct side *side = link->sides; side < link->sides + SIDES && side->stream; side++)
+        stream_watch(side->stream, !side->readable && !side->ended, !side->writable);
+
     uint64_t up_ns = side_due_ns(proxy, link, APP), down_ns = side_due_ns(proxy, link, SERVER);
     if (readable_bytes_allowed(proxy, app) ||
         (link->connected && readable_bytes_allowed(proxy, server)))

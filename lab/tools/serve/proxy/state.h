@@ -19,7 +19,7 @@ struct piece {
 
 /* The app's or the server's socket, with the bytes read from it and not yet forwarded. */
 struct side {
-    int stream; /* -1 until the socket is opened. */
+    struct stream *stream; /* NULL until the socket is opened. */
     bool readable, writable;
     bool is_reset; /* The connection was reset. */
     /* The last byte has been read; the FIN has been sent to the other side. */
@@ -57,7 +57,7 @@ struct proxy_endpoint {
 struct proxy {
     struct targets targets;
     struct fault_proxy_options options;
-    struct streams streams;
+    struct streams *streams;
     struct proxy_endpoint endpoints[TARGETS_MAX];
     uint64_t now_ns, iteration;
     size_t buffered_bytes;

@@ -109,17 +109,23 @@ static void included_lines_apply_at_the_position_of_the_include(void **unused)
 static void windows_text_encodings_are_accepted(void **unused)
 {
     (void)unused;
-    static const char *const encodings[] = {"UTF-16", "UTF-16BE"};
+    static const char *const encodings[] = {"UTF-16LE", "UTF-16BE"};
     for (size_t i = 0; i < 2; i++) {
         char line[200];
         snprintf(line, sizeof line,
-                 "printf '# \\352\\260\\200\\r\\nappendonly yes\\r\\nsave 60 1' | iconv -f UTF-8 "
+                 "printf '\\357\\273\\277# \\352\\260\\200\\r\\nappendonly yes\\r\\nsave 60 1' | "
+                 "iconv -f UTF-8 "
                  "-t %s | "
                  "$O import -",
                  encodings[i]);
         assert_int_equal(sh(line), 0);
         assert_line("add store cache on redis-1 save=\"60 1\" appendonly=yes");
     }
+    /* Neither UTF-16 without its mark nor broken UTF-16 is guessed. */
+    assert_int_equal(sh("printf 'a\\0b\\0' | $O import -"), 2);
+    assert_line("-:1:2: the line contains a NUL byte; remove it, or save the file as UTF-8 if it "
+                "is UTF-16");
+    assert_int_equal(sh("printf '\\377\\376a\\0\\0\\330b\\0' | $O run -"), 2);
     assert_int_equal(sh("printf '\\357\\273\\277appendonly yes\\r\\n' | $O import -"), 0);
     assert_line("add store cache on redis-1 appendonly=yes");
     assert_int_equal(sh("printf 'machine a\\r\\nrun 1s\\r\\n' | iconv -t UTF-16 | $O run -"), 0);
@@ -127,16 +133,16 @@ static void windows_text_encodings_are_accepted(void **unused)
     assert_line("add store cache on redis-1 save=\"5 5\" appendonly=yes");
     assert_int_equal(sh("$O import - < /dev/null"), 2);
     assert_int_equal(sh("printf 'port 1\\nappendonly\\0yes\\n' | $O import -"), 2);
-    assert_line(
-        "-:2:11: the line contains a NUL byte; remove it, or check that this is a text file");
+    assert_line("-:2:11: the line contains a NUL byte; remove it, or save the file as UTF-8 if it "
+                "is UTF-16");
 }
 
 static void endless_input_is_rejected(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O import /dev/zero"), 2);
-    assert_line("/dev/zero:1:1: the line contains a NUL byte; remove it, or check that this is a "
-                "text file");
+    assert_line("/dev/zero:1:1: the line contains a NUL byte; remove it, or save the file as UTF-8 "
+                "if it is UTF-16");
     assert_int_equal(sh("head -c 1100000 /dev/zero | tr '\\0' a | $O import -"), 2);
     assert_line("-:1:1: the line is longer than 1 MiB; check that this is a text file");
 }

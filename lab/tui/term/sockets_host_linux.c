@@ -1,17 +1,37 @@
-/* Reads the keepalive state of the app's sockets from /proc/net/tcp and tcp6. See sockets.h. */
+/*
+ * Implements sockets_host.h for Linux, and reads the keepalive state of the app's sockets from
+ * /proc/net/tcp and tcp6.
+ */
+#include "lab/tui/term/sockets_host.h"
+
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include <linux/tcp.h>
 
-#include "lab/tui/term/sockets_state.h"
+#include "lab/tui/term/sockets.h"
 
 #define ESTABLISHED     1u
 #define TIMER_KEEPALIVE 2u
+
+const bool host_can_stop_listening = true;
+
+int host_timer_open(void)
+{
+    return timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+}
+
+void host_timer_set(int timer, uint64_t due_ns)
+{
+    struct itimerspec when = {.it_value = {.tv_sec = (time_t)(due_ns / 1000000000),
+                                           .tv_nsec = (long)(due_ns % 1000000000)}};
+    timerfd_settime(timer, TFD_TIMER_ABSTIME, &when, NULL);
+}
 
 /* Identifies a socket as the table does, with the app's own end first. */
 struct ends {
@@ -27,11 +47,6 @@ struct peer_query {
 static int compare_endpoints(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct ends));
-}
-
-static int descriptor_of(const struct sockets *sockets, uint32_t number)
-{
-    return number == 0 || number > SOCKETS_MAX ? -1 : sockets->connections[number - 1].descriptor;
 }
 
 static bool get_endpoints(int descriptor, struct ends *endpoints)
@@ -95,7 +110,8 @@ void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count)
     for (uint32_t i = 0; i < count; i++) {
         peers[i] = (struct peer){.number = peers[i].number, .keepalive = PEER_UNKNOWN};
         if (known < SOCKETS_MAX &&
-            get_endpoints(descriptor_of(sockets, peers[i].number), &peer_query[known].endpoints))
+            get_endpoints(sockets_connection_descriptor(sockets, peers[i].number),
+                          &peer_query[known].endpoints))
             peer_query[known++].peer = &peers[i];
     }
     if (known == 0)
@@ -109,6 +125,7 @@ uint32_t sockets_segments(struct sockets *sockets, uint32_t number)
 {
     struct tcp_info info = {0};
     socklen_t bytes = sizeof info;
-    getsockopt(descriptor_of(sockets, number), IPPROTO_TCP, TCP_INFO, &info, &bytes);
+    getsockopt(sockets_connection_descriptor(sockets, number), IPPROTO_TCP, TCP_INFO, &info,
+               &bytes);
     return info.tcpi_segs_in;
 }
