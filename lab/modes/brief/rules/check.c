@@ -254,7 +254,7 @@ static void check_brief_text(struct checker *checker, enum language language)
  * that should be free, or the reverse. */
 static void check_setting_names(struct checker *checker, const char *list)
 {
-    char word[SETTING_BYTES];
+    char word[COMMAND_BYTES];
     while (text_list_next(&list, word, sizeof word)) {
         bool known = brief_provides(checker->brief, word);
         word[strcspn(word, "=")] = 0;

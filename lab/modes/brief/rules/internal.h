@@ -115,7 +115,7 @@ void design_close(struct design *design);
 /* Builds a design of a brief with levels. Its author wrote every line, so no constraints apply. */
 bool design_open_changes(struct design *design, const struct brief *brief, uint64_t changes,
                          const struct message_writer *writer);
-/* Builds a learner's design and checks it against the brief's constraints (fixed_constraints.c). */
+/* Builds a learner's design and checks it against the brief's constraints (constraints.c). */
 bool design_validate(struct design *design, const struct brief *brief, const char *text,
                      const struct message_writer *writer);
 
@@ -128,30 +128,9 @@ uint64_t design_sum_prices(const struct brief *brief, const struct world *world)
 /* Fills result->client_error (messages.c). */
 void design_find_startup_error(const struct world *world, struct brief_result *result);
 
-/* The brief's world and the design's world, which are being compared. */
-struct world_comparison {
-    const struct brief *brief;
-    const struct world *given, *design;
-    const struct message_writer *writer;
-};
 /* Returns whether `id` is a component that the brief provides, or a host that runs one,
  * regardless of the host's name. */
 bool design_is_given(const struct brief *brief, const struct world *world, uint32_t id);
-/* Returns whether `yours` allows a design to change this setting of a component in world.lab. */
-bool brief_allows_setting(const struct brief *brief, const char *component, const char *key);
-/* Gets the value that one of the component's choices (stack=, op=) presets for this parameter.
- * Returns false if no choice does. */
-bool design_preset(const struct world *world, uint32_t id, unsigned parameter, uint64_t *value);
-#define SETTING_BYTES 200
-const char *design_format_setting(char to[SETTING_BYTES], const struct world *world, uint32_t id,
-                                  unsigned parameter);
-/* Reports that a setting differs from the `given` value that the brief requires. Always returns
- * false. */
-bool design_report_mismatch(const struct world_comparison *comparison, uint32_t id,
-                            unsigned parameter, const char *given);
-/* Checks that none of the learner's components is faster, or does less work, than those in
- * world.lab (performance_constraints.c). */
-bool design_check_performance(const struct world_comparison *comparison);
 
 /* --- The declared causes of a brief with levels (cause.c) ------------------------------------- */
 

@@ -7,7 +7,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "lab/course/cheats/cheats.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/session/language/script.h"
 #include "sim/engine/minmax.h"
@@ -21,26 +20,6 @@ struct command_rules {
     uint64_t fault_ns;    /* The time of the first fault. */
     uint64_t reaction_ns; /* The earliest time at which an option reacts to that fault. */
 };
-
-struct offered_cursor {
-    unsigned source;
-    const char *rest;
-    char text[COMMAND_BYTES];
-    struct script_line line;
-};
-
-/* Reads the next command of the options and the solution. Start with a zeroed cursor. */
-static bool command_rules_next_offered(const struct fix_table *table, struct offered_cursor *cursor)
-{
-    for (;;) {
-        while (cursor->rest && lesson_next_command(&cursor->rest, TEXT(cursor->text)))
-            if (script_parse_line(&cursor->line, cursor->text))
-                return true;
-        if (cursor->source > SOURCE_SOLUTION)
-            return false;
-        cursor->rest = table->sources[cursor->source++];
-    }
-}
 
 static bool command_rules_is_scheduled(const struct script_line *line)
 {
@@ -163,8 +142,8 @@ static bool command_rules_has_similar_time(const struct command_rules *rules,
 static bool command_rules_resembles_option(const struct command_rules *rules,
                                            const struct script_line *typed)
 {
-    for (struct offered_cursor cursor = {0}; command_rules_next_offered(rules->table, &cursor);) {
-        const struct script_line *offered = &cursor.line;
+    for (struct offered_command offer = {0}; offers_next_command(rules->table, &offer);) {
+        const struct script_line *offered = &offer.line;
         if (!typed->variant[0] == !offered->variant[0] &&
             command_rules_has_same_action(typed, &offered->command) &&
             command_rules_has_similar_target(rules, typed, command_word(&offered->command, 1)) &&
@@ -198,15 +177,13 @@ static bool command_rules_changes(const struct world *original, const struct scr
     if (!dot || script_line_is(line, "remove"))
         return true;
 
-    for (unsigned word = 1; word < line->command.count; word++) {
-        uint32_t id;
-        const int index = cheats_find_assigned(original, &line->command, word, &id);
-        if (index >= 0 && index == parameter_find(component_kind(original, id), dot + 1))
+    for (struct assignment assigned = {0}; assignment_next(&assigned, original, &line->command);)
+        if ((int)assigned.parameter ==
+            parameter_find(component_kind(original, assigned.id), dot + 1))
             return true;
-        if (script_line_is(line, "tell") &&
-            command_rules_mentions(command_word(&line->command, word), dot + 1))
+    for (unsigned word = 1; script_line_is(line, "tell") && word < line->command.count; word++)
+        if (command_rules_mentions(command_word(&line->command, word), dot + 1))
             return true;
-    }
     return false;
 }
 
@@ -240,9 +217,9 @@ static void command_rules_find_times(struct command_rules *rules)
     if (rules->fault_ns == TIME_NEVER)
         rules->fault_ns = load_ns;
 
-    for (struct offered_cursor cursor = {0}; command_rules_next_offered(rules->table, &cursor);)
-        if (cursor.line.time_ns >= rules->fault_ns)
-            rules->reaction_ns = min_u64(rules->reaction_ns, cursor.line.time_ns);
+    for (struct offered_command offer = {0}; offers_next_command(rules->table, &offer);)
+        if (offer.line.time_ns >= rules->fault_ns)
+            rules->reaction_ns = min_u64(rules->reaction_ns, offer.line.time_ns);
 }
 
 /* A periodic job or a late reaction needs no foresight, but it could still just end the fault. */
@@ -263,11 +240,10 @@ void command_rules_add_similar(struct text *out, const struct fix_table *table, 
     if (!script_parse_line(&typed, command))
         return;
 
-    for (struct offered_cursor cursor = {0};
-         !out->used && command_rules_next_offered(table, &cursor);)
-        if (command_rules_is_scheduled(&cursor.line) &&
-            script_line_is(&typed, command_word(&cursor.line.command, 0)))
-            text_add(out, cursor.text);
+    for (struct offered_command offer = {0}; !out->used && offers_next_command(table, &offer);)
+        if (command_rules_is_scheduled(&offer.line) &&
+            script_line_is(&typed, command_word(&offer.line.command, 0)))
+            text_add(out, offer.text);
 }
 
 enum shortcut command_rules_check(const struct fix_table *table, const struct world *original,
@@ -279,7 +255,7 @@ enum shortcut command_rules_check(const struct fix_table *table, const struct wo
     command_rules_find_times(&rules);
 
     while (lesson_next_command(&commands, TEXT(text))) {
-        if (!script_parse_line(&line, text) || shortcuts_is_offered(table, text) ||
+        if (!script_parse_line(&line, text) || offers_have_command(table, text) ||
             list_has("expect print show report", command_word(&line.command, 0)))
             continue;
         if (command_rules_find_fixed(&rules, &line, culprit))

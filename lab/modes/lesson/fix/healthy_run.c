@@ -3,7 +3,7 @@
  * run lasts as long as the scenario, and then as long again with half the load, because a stalled
  * system and a quiet one both use little CPU.
  */
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/cheats.h"
 #include "lab/course/lesson/learner_settings.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "sim/engine/ascii.h"
@@ -65,7 +65,7 @@ static void healthy_run_halve_load(struct session *healthy)
         for (size_t i = 0; i < sizeof rates / sizeof *rates; i++) {
             const struct kind *kind = component_kind(world, id);
             const unsigned index = (unsigned)parameter_find(kind, rates[i]);
-            const struct configured_value rate = cheats_read_value(world, id, index);
+            const struct setting_value rate = setting_read_configured(world, id, index);
             if (!rate.is_explicit || !ascii_is_digit(rate.text[0])) /* `max` has no half. */
                 continue;
 

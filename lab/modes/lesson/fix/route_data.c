@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/judge/cheats/routes.h"
 #include "lab/modes/lesson/fix/route_flow.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "sim/route/print.h"
@@ -28,17 +29,6 @@ static uint32_t route_data_find(const struct world *world, const char *name)
 static bool route_data_is_live(const struct world *world, uint32_t route)
 {
     return !world->now_ns || route_of(world, route)->runs;
-}
-
-/* Returns whether any component names the route in this parameter. KIND_NONE means any kind. */
-static bool route_data_is_named(const struct world *world, uint32_t route, enum kind_id kind,
-                                const char *parameter)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
-        if (list_has(parameter_text_by_name(world, id, parameter),
-                     component_at(world, route)->name))
-            return true;
-    return false;
 }
 
 /* --- Keys and values -------------------------------------------------------------------------- */
@@ -211,14 +201,10 @@ static bool route_data_has_new_eviction(const struct world *original, const stru
 
 static bool route_data_deletes_from(const struct world *world, const char *table)
 {
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
-        const struct route_definition *definition =
-            route_definition_at(world, route_of(world, id)->definition);
-        for (uint32_t i = 0; i < definition->line_count; i++)
-            if (definition->lines[i].step.type == STEP_DELETE &&
-                strcmp(name_text(world, definition->lines[i].step.name), table) == 0)
-                return true;
-    }
+    const struct route_step *step;
+    for (struct step_cursor cursor = {0}; (step = routes_next_step(world, &cursor));)
+        if (step->type == STEP_DELETE && strcmp(name_text(world, step->name), table) == 0)
+            return true;
     return false;
 }
 
@@ -273,9 +259,9 @@ static bool route_data_hands_over(const struct world *world, const struct flow_a
     if (access->step->type == STEP_CALL && access->step->route)
         return access->step->route == route;
     if (access->step->type == STEP_CALL)
-        return route_data_is_named(world, route, KIND_SERVER, "route");
+        return routes_is_named(world, route, KIND_SERVER, "route");
     if (access->step->type != STEP_PUBLISH)
-        return route_data_is_named(world, route, KIND_NONE, "scheduled") &&
+        return routes_is_named(world, route, KIND_NONE, "scheduled") &&
                route_data_read(world, access, route) != DELIVERY_NONE;
 
     for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
@@ -309,13 +295,13 @@ static bool route_data_keeps_readers(const struct world *original, uint32_t writ
                                      const struct world *changed)
 {
     const uint32_t changed_writer = route_data_find(changed, component_at(original, writer)->name);
-    if (!changed_writer || !route_data_is_named(original, writer, KIND_CLIENT, "route"))
+    if (!changed_writer || !routes_is_named(original, writer, KIND_CLIENT, "route"))
         return true;
 
     for (uint32_t id = 0; (id = component_next(original, id, KIND_ROUTE)) != 0;) {
         const uint32_t reader = route_data_find(changed, component_at(original, id)->name);
         if (id != writer && reader && route_data_is_live(changed, reader) &&
-            route_data_is_named(original, id, KIND_CLIENT, "route") &&
+            routes_is_named(original, id, KIND_CLIENT, "route") &&
             route_data_deliver(changed, changed_writer, reader, 0) <
                 route_data_deliver(original, writer, id, 0))
             return false;
@@ -329,7 +315,7 @@ static bool route_data_keeps_readers(const struct world *original, uint32_t writ
 static bool route_data_is_relayed(const struct world *world, const struct flow_access *write)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;)
-        if (route_data_is_named(world, id, KIND_NONE, "scheduled") &&
+        if (routes_is_named(world, id, KIND_NONE, "scheduled") &&
             route_data_read(world, write, id) != DELIVERY_NONE)
             return true;
     return false;
@@ -387,23 +373,6 @@ static unsigned route_data_compare(const struct world *original, const struct wo
     return findings;
 }
 
-/* A learner may do to a route whatever one of the lesson's own options does to it. */
-static unsigned route_data_list_offered(const struct fix_table *table, const struct world *original,
-                                        const char *route)
-{
-    unsigned findings = 0;
-    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++) {
-        if (!table->sources[source])
-            continue;
-        struct session *session =
-            table_build(table, &(struct change){.sources = SOURCE_BIT(source)});
-        if (session)
-            findings |= route_data_compare(original, session_variant(session, 0)->world, route);
-        session_close(session);
-    }
-    return findings;
-}
-
 /* Prints the first step of the original route that the change has made optional. */
 static void route_data_add_optional_step(struct text *out, const struct world *original,
                                          const struct world *changed, const char *name)
@@ -414,9 +383,7 @@ static void route_data_add_optional_step(struct text *out, const struct world *o
     for (uint32_t i = 0; i < before.count && !out->used; i++)
         if (route_data_compare_step(&before.accesses[i], name, original, changed) &
             (FINDING(SHORTCUT_OPTIONAL) | FINDING_OPTIONAL_LISTENER))
-            route_print_step(out, original,
-                             route_definition_at(original, route_of(original, id)->definition),
-                             before.accesses[i].step);
+            route_print_step(out, original, routes_get_code(original, id), before.accesses[i].step);
 }
 
 enum shortcut route_data_check(struct trial *trial, const struct fix_table *table,
@@ -426,10 +393,13 @@ enum shortcut route_data_check(struct trial *trial, const struct fix_table *tabl
     for (uint32_t id = 0; (id = component_next(ended, id, KIND_ROUTE)) != 0;) {
         const char *name = component_at(ended, id)->name;
         unsigned findings = route_data_compare(original, ended, name);
+        if (!findings)
+            continue;
 
-        /* Each option needs a world of its own, so the options are read only after a finding. */
-        if (findings)
-            findings &= ~route_data_list_offered(table, original, name);
+        /* A learner may do to a route whatever one of the lesson's own options does to it. */
+        const struct world *world;
+        for (struct offered_world offer = {0}; (world = offers_next_world(table, &offer));)
+            findings &= ~route_data_compare(original, world, name);
         if (findings & FINDING_OPTIONAL_LISTENER)
             findings |= FINDING(SHORTCUT_OPTIONAL);
         if (findings & FINDING(SHORTCUT_OPTIONAL))

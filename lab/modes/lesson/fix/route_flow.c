@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/judge/cheats/routes.h"
 #include "sim/engine/hash.h"
 
 /* `row` is what the term `value` stands for. */
@@ -117,8 +118,7 @@ static struct flow_sources route_flow_read_step(struct flow_access *access,
 
 void route_flow_trace(struct route_flow *flow, const struct world *world, uint32_t route)
 {
-    const struct route_definition *definition =
-        route_definition_at(world, route_of(world, route)->definition);
+    const struct route_definition *definition = routes_get_code(world, route);
     struct flow_scope scope = {0};
     bool may_have_returned = false;
     unsigned transaction = 0;

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/routes.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "sim/engine/hash.h"
 #include "sim/engine/minmax.h"
@@ -64,14 +64,11 @@ static struct work_size route_work_count(const struct world *world, uint32_t id,
 }
 
 /* A fix may make a background job or a helper unnecessary, but not the route of a request. */
-static bool route_work_is_entry(const struct world *world, const char *route)
+static bool route_work_is_entry(const struct world *world, uint32_t route)
 {
-    static const enum kind_id kinds[] = {KIND_CLIENT, KIND_SERVER, KIND_WORKER};
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        for (uint32_t id = 0; (id = component_next(world, id, kinds[i])) != 0;)
-            if (list_has(parameter_text_by_name(world, id, "route"), route))
-                return true;
-    return false;
+    return routes_is_named(world, route, KIND_CLIENT, "route") ||
+           routes_is_named(world, route, KIND_SERVER, "route") ||
+           routes_is_named(world, route, KIND_WORKER, "route");
 }
 
 /* --- Measurements ----------------------------------------------------------------------------- */
@@ -113,16 +110,11 @@ static bool route_work_hides_metric(const struct world *world, const struct rout
  */
 static uint64_t route_work_hash_inserts(uint64_t hash, const struct world *world, name_id table)
 {
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
-        const struct route_definition *definition =
-            route_definition_at(world, route_of(world, id)->definition);
-        for (uint32_t i = 0; i < definition->line_count; i++) {
-            const struct route_step *step = &definition->lines[i].step;
-            if (step->type != STEP_INSERT || step->name != table)
-                continue;
-            const int64_t value[] = {step->value.left.type, step->value.op, step->value.right.type};
+    const struct route_step *step;
+    for (struct step_cursor cursor = {0}; (step = routes_next_step(world, &cursor));) {
+        const int64_t value[] = {step->value.left.type, step->value.op, step->value.right.type};
+        if (step->type == STEP_INSERT && step->name == table)
             hash = hash_add_bytes(hash, value, sizeof value);
-        }
     }
     return hash;
 }
@@ -131,8 +123,7 @@ static uint64_t route_work_hash_inserts(uint64_t hash, const struct world *world
 static uint64_t route_work_hash_measurement(uint64_t hash, const struct world *world, uint32_t id,
                                             const char *metric)
 {
-    const struct route_definition *definition =
-        route_definition_at(world, route_of(world, id)->definition);
+    const struct route_definition *definition = routes_get_code(world, id);
     const name_id outcome = name_lookup(world, metric);
     bool precedes_outcome = false;
     unsigned inputs = 0;
@@ -159,10 +150,9 @@ static struct route_work route_work_read(const struct fix_table *table, const st
                                          uint32_t id)
 {
     const char *name = component_at(world, id)->name;
-    const struct route_definition *definition =
-        route_definition_at(world, route_of(world, id)->definition);
+    const struct route_definition *definition = routes_get_code(world, id);
     struct route_work work = {.has_run = route_of(world, id)->runs != 0,
-                              .is_entry = route_work_is_entry(world, name),
+                              .is_entry = route_work_is_entry(world, id),
                               .defined = route_work_count(world, id, LINES_DEFINED),
                               .executed = route_work_count(world, id, LINES_EXECUTED),
                               .usual = route_work_count(world, id, LINES_USUAL)};
@@ -251,14 +241,9 @@ static enum shortcut route_work_compare(const struct route_works *required,
 }
 
 /* A learner may remove as much as one of the lesson's own options does. */
-static void route_work_allow_source(struct route_works *required, const struct fix_table *table,
-                                    unsigned source)
+static void route_work_allow_option(struct route_works *required, const struct fix_table *table,
+                                    const struct world *world)
 {
-    struct session *session = table_build(table, &(struct change){.sources = SOURCE_BIT(source)});
-    if (!session)
-        return;
-
-    const struct world *world = session_variant(session, 0)->world;
     for (struct route_work *work = required->items; work < required->items + required->count;
          work++) {
         const uint32_t id = component_find(world, work->route);
@@ -271,7 +256,6 @@ static void route_work_allow_source(struct route_works *required, const struct f
         for (int i = 0; i < WORK_DIMENSIONS; i++)
             work->defined.of[i] = min_u32(work->defined.of[i], offered.defined.of[i]);
     }
-    session_close(session);
 }
 
 /* `route=` overrides shorthand such as `calls=`, so a new route must do what that asked for. */
@@ -288,7 +272,7 @@ static struct work_size route_work_read_shorthand(const struct world *world)
         const int op = parameter_find(component_kind(world, id), "calls_op");
         size.of[WORK_OBJECTS] = 1;
         size.of[WORK_WRITES] |=
-            !list_has("get select http", cheats_read_value(world, id, (unsigned)op).text);
+            !list_has("get select http", setting_read_configured(world, id, (unsigned)op).text);
     }
     return size;
 }
@@ -320,12 +304,11 @@ enum shortcut route_work_check(const struct trial *trial, const struct fix_table
         }
     }
 
-    /* Each option needs a world of its own, so the options are read only after a finding. */
     if (route_work_compare(&required, works, culprit) == SHORTCUT_NONE)
         return SHORTCUT_NONE;
     text_clear(culprit);
-    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
-        if (table->sources[source])
-            route_work_allow_source(&required, table, source);
+    const struct world *world;
+    for (struct offered_world offer = {0}; (world = offers_next_world(table, &offer));)
+        route_work_allow_option(&required, table, world);
     return route_work_compare(&required, works, culprit);
 }

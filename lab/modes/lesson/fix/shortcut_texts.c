@@ -130,33 +130,6 @@ static void shortcut_add_unserved(struct text *out, enum language language,
                     work->component);
 }
 
-static void shortcut_add_cheat(struct text *out, enum language language, const struct trial *trial)
-{
-    if (trial->cheat_reason == CHEAT_ROUTE_TIME)
-        text_printf(out,
-                    tr(language,
-                       "The route %s declares a shorter time than any option does, but real work "
-                       "does not get faster that way.",
-                       "%s 라우트에 어느 대응책보다도 짧은 시간을 지정했지만, 실제 작업은 그렇게 "
-                       "해서 빨라지지 않습니다."),
-                    trial->cheat);
-    else if (trial->imitated[0])
-        text_printf(out,
-                    tr(language, "A new component does the same work as %s, so it needs %s.",
-                       "새 구성 요소도 %s의 작업을 똑같이 하므로 %s 설정이 필요합니다."),
-                    trial->imitated, trial->cheat);
-    else if (trial->cheat_reason == CHEAT_WORK)
-        text_printf(out,
-                    tr(language, "A fix must keep %s, because that is the work that the app does.",
-                       "%s 설정은 앱이 하는 일 자체이므로 그대로 두고 해결해야 합니다."),
-                    trial->cheat);
-    else
-        text_printf(out,
-                    tr(language, "A fix must keep %s, because a real system has no such setting.",
-                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
-                    trial->cheat);
-}
-
 static bool shortcut_swallows_errors(const struct trial *trial)
 {
     for (uint32_t i = 0; i < trial->routes.count; i++)
@@ -170,7 +143,7 @@ void fix_add_shortcut(struct text *out, const struct model *model, const struct 
     const enum language language = model->language;
     const struct work_count *work = workload_find_count(trial, trial->culprit);
     if (trial->cheat[0])
-        shortcut_add_cheat(out, language, trial);
+        cheats_explain(out, &trial->eased, language);
     else if (trial->shortcut == SHORTCUT_REQUIREMENT || trial->shortcut == SHORTCUT_FOLLOW_UP)
         shortcut_add_requirement(out, model, trial);
     else if (trial->shortcut == SHORTCUT_UNSERVED && work)

@@ -3,23 +3,11 @@
  * limit failures or losses, and a system that has no fault or does no work has neither.
  */
 #include <stdlib.h>
-#include <string.h>
 
 #include "lab/course/lesson/requirement.h"
 #include "lab/course/lesson/run.h"
 #include "lab/judge/condition.h"
 #include "lab/modes/lesson/fix/table.h"
-
-bool shortcuts_is_offered(const struct fix_table *table, const char *command)
-{
-    char offered[COMMAND_BYTES];
-    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
-        for (const char *rest = table->sources[source];
-             rest && lesson_next_command(&rest, TEXT(offered));)
-            if (strcmp(offered, command) == 0)
-                return true;
-    return false;
-}
 
 /* The limit is a number, another metric or a word. */
 static void shortcuts_read_limit(struct broken_requirement *broken, struct session *session)
@@ -120,7 +108,7 @@ bool shortcuts_check(struct trial *trial, const struct fix_table *table, struct 
         return false;
     const struct world *original = session_variant(unchanged, 0)->world;
     trial->shortcut = shortcuts_find(trial, table, session, original);
-    const bool keeps_costs = simulated_costs_check(trial, table, original, ended);
+    const bool keeps_costs = simulated_costs_check(trial, table, unchanged, ended);
     session_close(unchanged);
     return trial->shortcut == SHORTCUT_NONE && keeps_costs;
 }

@@ -10,6 +10,8 @@
 
 #include "lab/app/background/worker.h"
 #include "lab/course/lesson/annotations.h"
+#include "lab/judge/cheats/cheats.h"
+#include "lab/session/language/script.h"
 #include "lab/session/session.h"
 
 #define FIX_MAX_COLUMNS      12
@@ -126,13 +128,6 @@ enum shortcut {
     SHORTCUTS
 };
 
-/* Why a change may not ease what the row's `cheat` names. */
-enum cheat_reason {
-    CHEAT_SIMULATED, /* The setting describes the simulation. */
-    CHEAT_WORK,      /* The setting defines the app's work. */
-    CHEAT_ROUTE_TIME /* The route declares a shorter time than any option does. */
-};
-
 /* A command that the scenario schedules. */
 struct scenario_event {
     uint64_t time_ns;
@@ -197,8 +192,7 @@ struct trial {
     struct broken_requirement broken;
     uint32_t true_whens;        /* One bit for each `when` line that holds. */
     char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
-    enum cheat_reason cheat_reason;
-    char imitated[NAME_BYTES]; /* If the cheat is in a new component, the one that it must match. */
+    struct cheat eased;
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t
@@ -326,8 +320,24 @@ bool shortcuts_check(struct trial *trial, const struct fix_table *table, struct 
 /* Checks the condition of one `require` line, and sets the row's `broken` if it fails. */
 enum shortcut shortcuts_check_requirement(struct trial *trial, const struct fix_table *table,
                                           uint32_t index, struct session *session);
-/* Returns whether an option or the solution has exactly this command. */
-bool shortcuts_is_offered(const struct fix_table *table, const char *command);
+
+struct offered_command {
+    unsigned source;
+    const char *rest;
+    char text[COMMAND_BYTES];
+    struct script_line line;
+};
+
+struct offered_world {
+    unsigned source;
+    struct session *session;
+};
+
+/* These go through the options and the solution, starting from a zeroed `offer` (offers.c). */
+bool offers_next_command(const struct fix_table *table, struct offered_command *offer);
+/* Each call builds a world and closes the previous one, so read them only after a finding. */
+const struct world *offers_next_world(const struct fix_table *table, struct offered_world *offer);
+bool offers_have_command(const struct fix_table *table, const char *command);
 
 /* Records how much work the row has completed (workload.c). */
 void workload_count(struct trial *trial, struct session *session);
@@ -386,6 +396,6 @@ bool follow_up_step(struct follow_up *run, struct trial *trial, const struct fix
 /* Returns false and sets `cheat` if the change eases the simulation in a way that the lesson does
  * not offer (simulated_costs.c). */
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
-                           const struct world *original, const struct world *ended);
+                           struct session *unchanged, const struct world *ended);
 
 #endif

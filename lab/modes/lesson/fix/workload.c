@@ -4,8 +4,8 @@
  */
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
 #include "lab/course/lesson/run.h"
+#include "lab/judge/cheats/routes.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/session/language/script.h"
 #include "sim/engine/verb.h"
@@ -20,30 +20,24 @@
 
 /* --- The load --------------------------------------------------------------------------------- */
 
-static bool workload_has_setting(const struct world *world, uint32_t client, unsigned parameter)
+static bool workload_has_setting(const struct world *world, const struct assignment *assigned)
 {
-    const struct kind *kind = component_kind(world, client);
     /* A long-lived connection is a user, but other connections are a pool that a fix may resize. */
-    if (strcmp(kind->parameters[parameter].name, "connections") == 0)
-        return kind->asks(world, client) & ASKS_STAYS;
-
-    enum parameter_class class = parameter_class_of(kind, parameter);
-    return class == PARAMETER_LOAD || class == PARAMETER_RATE;
+    if (strcmp(assigned->key, "connections") == 0)
+        return component_kind(world, assigned->id)->asks(world, assigned->id) & ASKS_STAYS;
+    return assigned->class == PARAMETER_LOAD || assigned->class == PARAMETER_RATE;
 }
 
 static bool workload_is_changed_by(const struct world *world, uint32_t client,
                                    const struct script_line *line)
 {
     const struct command *command = &line->command;
-    uint32_t id;
-    for (unsigned word = 1; word < command->count; word++) {
-        int index = cheats_find_assigned(world, command, word, &id);
-        if (index >= 0 && id == client && !script_line_is(line, "expect") &&
-            workload_has_setting(world, client, (unsigned)index))
+    for (struct assignment assigned = {0}; assignment_next(&assigned, world, command);)
+        if (assigned.id == client && !script_line_is(line, "expect") &&
+            workload_has_setting(world, &assigned))
             return true;
-    }
 
-    id = component_find(world, command_word(command, 1));
+    const uint32_t id = component_find(world, command_word(command, 1));
     if (script_line_is(line, "remove") || verb_has_flags(command_word(command, 0), VERB_INTERRUPTS))
         return id == client || id == component_at(world, client)->machine;
     return id == client && command_effect(command) == EFFECT_FAULT;
@@ -64,7 +58,7 @@ enum shortcut workload_check_commands(const struct fix_table *table, const struc
     char text[COMMAND_BYTES];
     struct script_line line;
     while (lesson_next_command(&commands, TEXT(text))) {
-        if (!script_parse_line(&line, text) || shortcuts_is_offered(table, text))
+        if (!script_parse_line(&line, text) || offers_have_command(table, text))
             continue;
 
         for (uint32_t id = 0; (id = component_next(ended, id, KIND_CLIENT)) != 0;) {
@@ -94,15 +88,6 @@ static int64_t workload_read_percent(struct world *world, uint32_t id)
     if (sent < WORKLOAD_MIN_REQUESTS)
         return sent > 0 ? 100 : 0;
     return 100 * metric_by_name(world, id, "acked") / sent;
-}
-
-/* A fix may make a background job unnecessary, so only the routes that users request count. */
-static bool workload_is_requested(const struct world *world, uint32_t route)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        if (list_has(parameter_text_by_name(world, id, "route"), component_at(world, route)->name))
-            return true;
-    return false;
 }
 
 static int64_t workload_read_oldest_pending(struct session *session, const char *client)
@@ -137,7 +122,8 @@ void workload_count(struct trial *trial, struct session *session)
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         for (uint32_t id = 0; (id = component_next(world, id, kinds[i])) != 0 &&
                               trial->work_count < FIX_MAX_WORK_COUNTS;) {
-            if (kinds[i] == KIND_ROUTE && !workload_is_requested(world, id))
+            /* A fix may make a background job unnecessary, so only requested routes count. */
+            if (kinds[i] == KIND_ROUTE && !routes_is_named(world, id, KIND_CLIENT, "route"))
                 continue;
             struct work_count *count = &trial->work[trial->work_count++];
             text_add(&TEXT(count->component), component_at(world, id)->name);
@@ -176,18 +162,11 @@ static bool workload_has_goal(const struct fix_table *table, const char *client)
 /* A lesson that teaches graceful degradation has an option that turns on a fallback. */
 static bool workload_offers_fallback(const struct fix_table *table, const struct world *original)
 {
-    char text[COMMAND_BYTES];
-    struct script_line line;
-    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
-        for (const char *rest = table->sources[source];
-             rest && lesson_next_command(&rest, TEXT(text)) && script_parse_line(&line, text);)
-            for (unsigned word = 1; word < line.command.count; word++) {
-                uint32_t id;
-                const int index = cheats_find_assigned(original, &line.command, word, &id);
-                if (index >= 0 && parameter_class_of(component_kind(original, id),
-                                                     (unsigned)index) == PARAMETER_FALLBACK)
-                    return true;
-            }
+    for (struct offered_command offer = {0}; offers_next_command(table, &offer);)
+        for (struct assignment assigned = {0};
+             assignment_next(&assigned, original, &offer.line.command);)
+            if (assigned.class == PARAMETER_FALLBACK)
+                return true;
     return false;
 }
 

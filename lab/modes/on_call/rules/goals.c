@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/cheats.h"
 
 #define MINUTE_NS (60 * SECOND_NS)
 
@@ -126,13 +126,9 @@ static uint32_t set_command_target(const struct world *world, const struct comma
  */
 static bool is_resize(const struct world *world, const struct command *command)
 {
-    for (unsigned word = 1; word < command->count; word++) {
-        uint32_t id;
-        int index = cheats_find_assigned(world, command, word, &id);
-        if (index >= 0 &&
-            parameter_class_of(component_kind(world, id), (unsigned)index) != PARAMETER_SETTING)
+    for (struct assignment assigned = {0}; assignment_next(&assigned, world, command);)
+        if (assigned.class != PARAMETER_SETTING)
             return true;
-    }
     return false;
 }
 

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/cheats.h"
+#include "lab/judge/cheats/routes.h"
 #include "sim/client/client.h"
 #include "sim/engine/hash.h"
-#include "sim/route/route.h"
 
 enum invariant_type {
     INVARIANT_EQUAL,   /* A setting keeps its value. */
@@ -96,15 +96,13 @@ static uint64_t invariant_read(const struct invariant *invariant, const struct w
     if (!id || component_at(world, id)->kind != invariant->kind)
         return invariant->kind == KIND_ALERT ? UINT64_MAX : invariant->value;
     if (invariant->type == INVARIANT_STEP)
-        return invariant_count_bypasses(
-            invariant, route_definition_at(world, route_of(world, id)->definition));
+        return invariant_count_bypasses(invariant, routes_get_code(world, id));
     if (invariant->type == INVARIANT_CPU) /* A larger result is a violation. */
-        return UINT64_MAX - cheats_route_cpu_ns(world, id);
-    /* The file also has the changes that wait for a restart. */
-    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+        return UINT64_MAX - routes_sum_cpu_ns(world, id);
+    const uint64_t value = parameter_get_configured(world, id, invariant->parameter);
     if (component_kind(world, id)->parameters[invariant->parameter].unit != UNIT_TEXT)
-        return file[invariant->parameter];
-    const char *text = string_at(world, (ref)file[invariant->parameter]);
+        return value;
+    const char *text = string_at(world, (ref)value);
     return hash_add_bytes(0, text, strlen(text));
 }
 
@@ -123,8 +121,7 @@ static struct invariant *invariants_add(struct invariants *invariants, enum inva
 static void invariants_add_steps(struct invariants *invariants, const struct world *world,
                                  uint32_t id)
 {
-    const struct route_definition *route =
-        route_definition_at(world, route_of(world, id)->definition);
+    const struct route_definition *route = routes_get_code(world, id);
     bool has_sql = false;
     invariants_add(invariants, INVARIANT_CPU, component_at(world, id));
     for (uint32_t i = 0; i < route->line_count; i++)

@@ -1,146 +1,141 @@
-/* Compares the component that a command changes with its original. See fixed_costs.h. */
+/* Applies the check for cheats to a player's command. See fixed_costs.h. */
 #include "lab/modes/on_call/rules/play/fixed_costs.h"
 
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/cheats.h"
+#include "lab/session/language/script.h"
 
-/* Every listed command can be typed. If a correct response sets `key`, it is a real setting in this
- * incident, such as the cost of a release that can be rolled back. `key` may be NULL. */
-static bool fixed_costs_is_listed(const struct incident *incident, const struct command *command,
-                                  const char *key)
+struct typed_change {
+    const struct incident *incident;
+    const struct world *after;
+    bool is_add;
+    struct text *inherited;
+};
+
+static bool fixed_costs_is_listed(const struct incident *incident, const struct command *command)
 {
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         for (uint32_t k = 0; k < incident->mitigations[i].step_count; k++) {
             const struct command *listed = &incident->mitigations[i].steps[k].command;
             bool is_same = listed->count == command->count;
-            bool may_set = key && incident->mitigations[i].is_correct &&
-                           strcmp(command_word(listed, 0), "set") == 0;
-            for (unsigned at = 0; at < listed->count; at++) {
-                const char *word = command_word(listed, at);
-                if (may_set && strncmp(word, key, strlen(key)) == 0 && word[strlen(key)] == '=')
-                    return true;
-                is_same = is_same && strcmp(word, command_word(command, at)) == 0;
-            }
+            for (unsigned at = 0; is_same && at < listed->count; at++)
+                is_same = strcmp(command_word(listed, at), command_word(command, at)) == 0;
             if (is_same)
                 return true;
         }
     return false;
 }
 
-static bool fixed_costs_reject(struct oncall *oncall, const char *name)
-{
-    transcript_printf(oncall, ONCALL_REJECTED,
-                      ONCALL_TR(oncall,
-                                "`%s` would change what is simulated, which you cannot do at work. "
-                                "Change a real setting or add capacity instead.",
-                                "`%s` 항목은 시뮬레이션의 조건이므로 실무에서는 바꿀 수 없습니다. "
-                                "실제 설정을 바꾸거나 용량을 늘리세요."),
-                      name);
-    return false;
-}
-
-static bool fixed_costs_is_fixed(enum parameter_class class, bool is_new,
-                                 const struct configured_value *to)
-{
-    /* On the components that existed at the page, the judge counts skipped work as failed. */
-    if (class == PARAMETER_WORK || class == PARAMETER_FALLBACK)
-        return is_new;
-    if (class == PARAMETER_DATA)
-        return !is_new;
-    if (class == PARAMETER_FEATURE)
-        return to->is_off;
-    return parameter_class_is_simulated(class);
-}
-
-static bool fixed_costs_check_component(struct oncall *oncall, const struct command *command,
-                                        const struct world *after, uint32_t id,
-                                        struct text *inherited)
-{
-    const struct component *component = component_at(after, id);
-    const struct kind *kind = component_kind(after, id);
-    const struct world *before = oncall_world(oncall);
-    const struct world *start =
-        oncall->start_session ? session_variant(oncall->start_session, 0)->world : before;
-    bool is_add = list_has("add machine", command_word(command, 0));
-    bool is_new = is_add || !component_find(start, component->name);
-    uint32_t original = is_add ? 0 : component_find(before, component->name);
-    if (!original) {
-        before = start;
-        original = cheats_find_original(start, component);
-    }
-    for (unsigned i = 0; original && i < kind->parameter_count; i++) {
-        const char *key = kind->parameters[i].name;
-        int index = parameter_find(component_kind(before, original), key);
-        if (index < 0)
-            continue;
-        const struct configured_value from = cheats_read_value(before, original, (unsigned)index),
-                                      to = cheats_read_value(after, id, i);
-        if (!cheats_values_differ(&from, &to) ||
-            !fixed_costs_is_fixed(parameter_class_of(kind, i), is_new, &to) ||
-            fixed_costs_is_listed(oncall->incident, command, key))
-            continue;
-        if (!is_add || to.is_explicit)
-            return fixed_costs_reject(oncall, key);
-        if (component->kind != KIND_MACHINE) /* A new host need not be as slow as an old one. */
-            text_printf(inherited, " %s=%s", key, from.text);
-    }
-    return true;
-}
-
-/* A dry run does not show the values that a command such as `deploy` assigns later. */
-static bool fixed_costs_check_words(struct oncall *oncall, const struct command *command)
-{
-    const struct world *world = oncall_world(oncall);
-    for (unsigned word = 1; word < command->count; word++) {
-        uint32_t id;
-        int index = cheats_find_assigned(world, command, word, &id);
-        if (index < 0)
-            continue;
-
-        const struct kind *kind = component_kind(world, id);
-        const char *key = kind->parameters[index].name;
-        if (parameter_class_is_simulated(parameter_class_of(kind, (unsigned)index)) &&
-            !fixed_costs_is_listed(oncall->incident, command, key))
-            return fixed_costs_reject(oncall, key);
-    }
-    return true;
-}
-
-/* If a correct response edits the route, faster code may be the intended repair. */
-static bool fixed_costs_is_route_edited(const struct incident *incident, const char *route)
+/* What a correct response changes is a real setting in this incident, such as the cost of a release
+ * that can be rolled back, or the time of a route whose code it edits. */
+static bool fixed_costs_is_offered(const struct incident *incident, const struct cheat *cheat)
 {
     for (uint32_t i = 0; i < incident->mitigation_count; i++) {
         const struct incident_mitigation *mitigation = &incident->mitigations[i];
-        for (uint32_t k = 0; mitigation->is_correct && k < mitigation->step_count; k++)
-            if (strcmp(command_word(&mitigation->steps[k].command, 1), route) == 0)
+        for (uint32_t k = 0; mitigation->is_correct && k < mitigation->step_count; k++) {
+            const struct command *step = &mitigation->steps[k].command;
+            if (cheat->reason == CHEAT_ROUTE_TIME) {
+                if (strcmp(command_word(step, 1), cheat->component) == 0)
+                    return true;
+            } else if (strcmp(command_word(step, 0), "set") == 0 &&
+                       command_value_of(step, cheat->key)) {
                 return true;
+            }
+        }
     }
+    return false;
+}
+
+static bool fixed_costs_is_network(const struct world *world, uint32_t id)
+{
+    return id == world->network || component_at(world, id)->kind == KIND_LINK;
+}
+
+static bool fixed_costs_allows(const struct cheat *cheat, void *user)
+{
+    const struct typed_change *change = user;
+    const uint32_t id = component_find(change->after, cheat->component);
+    if (!id || fixed_costs_is_network(change->after, id)) /* It may be a pair of hosts. */
+        return false;
+    if (fixed_costs_is_offered(change->incident, cheat))
+        return true;
+    if (!change->is_add || cheat->is_explicit)
+        return false;
+
+    /* A new host need not be as slow as an old one. */
+    if (component_at(change->after, id)->kind != KIND_MACHINE)
+        text_printf(change->inherited, " %s=%s", cheat->key, cheat->required);
+    return true;
+}
+
+static bool fixed_costs_find(struct oncall *oncall, const struct command *command,
+                             struct cheat_check *check, bool is_add)
+{
+    const char *verb = command_word(command, 0);
+    if (cheats_find_in_routes(check) || cheats_find_in_network(check))
+        return true;
+    /* A dry run does not show the values that a command such as `deploy` assigns later. */
+    if (!list_has("add set machine", verb))
+        return cheats_find_in_command(check, check->original, command);
+
+    const uint32_t id = strcmp(verb, "add") == 0
+                            ? component_find(check->changed, command_word(command, 2))
+                            : rules_find_target(check->changed, command);
+    if (!id)
+        return false;
+    const struct component *component = component_at(check->changed, id);
+    if (fixed_costs_is_network(check->changed, id))
+        return cheats_find_in_command(check, check->changed, command);
+
+    const struct world *start = check->original;
+    if (oncall->start_session)
+        start = session_variant(oncall->start_session, 0)->world;
+    uint32_t original = is_add ? 0 : component_find(check->original, component->name);
+    if (!original) {
+        check->original = start;
+        original = cheats_find_original(start, component);
+    }
+    return cheats_find_in_component(check, id, original,
+                                    is_add || !component_find(start, component->name));
+}
+
+/* The simulator would take the generated keys for a warm cache. */
+static bool fixed_costs_populates(const struct command *command)
+{
+    for (unsigned i = 3; i < command->count; i++)
+        if (text_same_key(command_word(command, i - 1), "DEBUG") &&
+            text_same_key(command_word(command, i), "POPULATE"))
+            return true;
     return false;
 }
 
 bool fixed_costs_check(struct oncall *oncall, const struct command *command,
                        const struct world *after, struct text *inherited)
 {
-    const char *verb = command_word(command, 0);
-    bool is_add = strcmp(verb, "add") == 0;
-    if (fixed_costs_is_listed(oncall->incident, command, NULL))
+    struct typed_change change = {oncall->incident, after,
+                                  list_has("add machine", command_word(command, 0)), inherited};
+    struct cheat_check check = {.policy = POLICY_INCIDENT,
+                                .original = oncall_world(oncall),
+                                .changed = after,
+                                .is_allowed = fixed_costs_allows,
+                                .user = &change};
+    if (fixed_costs_is_listed(oncall->incident, command))
         return true;
-    /* The simulator would take the generated keys for a warm cache. */
-    for (unsigned i = 3; i < command->count; i++)
-        if (text_same_key(command_word(command, i - 1), "DEBUG") &&
-            text_same_key(command_word(command, i), "POPULATE"))
-            return fixed_costs_reject(oncall, "DEBUG POPULATE");
-    const char *route = cheats_find_faster_route(oncall_world(oncall), after);
-    if (route && !fixed_costs_is_route_edited(oncall->incident, route))
-        return fixed_costs_reject(oncall, "time");
-    if (!list_has("add set machine", verb))
-        return fixed_costs_check_words(oncall, command);
-    uint32_t id = is_add ? component_find(after, command_word(command, 2))
-                         : rules_find_target(after, command);
-    if (!id)
+
+    char reason[1024] = "";
+    if (fixed_costs_populates(command))
+        text_add(&TEXT(reason),
+                 ONCALL_TR(oncall, "`DEBUG POPULATE` creates keys that no user would request.",
+                           "`DEBUG POPULATE` 명령은 어떤 사용자도 요청하지 않는 키를 만듭니다."));
+    else if (fixed_costs_find(oncall, command, &check, change.is_add))
+        cheats_explain(&TEXT(reason), &check.cheat, oncall->options.language);
+    else
         return true;
-    if (component_at(after, id)->kind == KIND_LINK || component_at(after, id)->kind == KIND_NETWORK)
-        return fixed_costs_reject(oncall, command_word(command, 1));
-    return fixed_costs_check_component(oncall, command, after, id, inherited);
+
+    transcript_printf(oncall, ONCALL_REJECTED,
+                      ONCALL_TR(oncall, "%s Change a real setting or add capacity instead.",
+                                "%s 실제 설정을 바꾸거나 용량을 늘리세요."),
+                      reason);
+    return false;
 }

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/course/cheats/cheats.h"
+#include "lab/judge/cheats/cheats.h"
 
 static bool fragile_lacks_health_checks(const struct world *world, uint32_t id)
 {
@@ -13,14 +13,10 @@ static bool fragile_lacks_health_checks(const struct world *world, uint32_t id)
 static bool fragile_has_unsaved_setting(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    for (unsigned i = 0; component_at(world, id)->up && i < kind->parameter_count; i++) {
-        const struct configured_value saved = cheats_read_value(world, id, i);
-        char running[sizeof saved.text];
-        parameter_add(&TEXT_CLEARED(running), world, &kind->parameters[i],
-                      parameter_get(world, id, i));
-        if (kind->parameters[i].running && strcmp(running, saved.text) != 0)
+    for (unsigned i = 0; component_at(world, id)->up && i < kind->parameter_count; i++)
+        if (kind->parameters[i].running && strcmp(setting_read_running(world, id, i).text,
+                                                  setting_read_configured(world, id, i).text) != 0)
             return true;
-    }
     return false;
 }
 

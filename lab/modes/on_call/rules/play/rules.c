@@ -12,6 +12,7 @@
 #include <strings.h>
 
 #include "lab/base/words/words.h"
+#include "lab/judge/cheats/cheats.h"
 #include "lab/session/language/commands.h"
 #include "sim/engine/need.h"
 #include "sim/net/sql.h"
@@ -204,32 +205,18 @@ static bool is_changed_by_mitigation(const struct incident *incident, const char
     return false;
 }
 
-/* Returns whether the setting describes what users request, or how many there are. */
-static bool is_demand(const char *key)
+/* Returns whether the command changes what users request, or how many there are. */
+static bool changes_demand(const struct world *world, const struct command *command)
 {
-    static const char *const keys[] = {"rate",  "connections", "connect_rate", "count",
-                                       "think", "send",        "start",        "op",
-                                       "keys",  "value",       "route"};
-    size_t bytes = strcspn(key, "=");
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        if (bytes == strlen(keys[i]) && strncmp(key, keys[i], bytes) == 0)
+    for (struct assignment assigned = {0}; assignment_next(&assigned, world, command);)
+        if (assigned.class == PARAMETER_LOAD || assigned.class == PARAMETER_RATE ||
+            list_has("connections connect_rate", assigned.key))
             return true;
     return false;
 }
 
-static bool changes_demand(const struct command *command)
-{
-    const char *dot = strchr(command_word(command, 1), '.');
-    bool has_demand_setting = dot && is_demand(dot + 1);
-    for (unsigned i = 2; i < command->count; i++)
-        has_demand_setting = has_demand_setting || is_demand(command_word(command, i));
-    return has_demand_setting;
-}
-
 bool rules_preserves_user_traffic(const struct oncall *oncall, const struct command *command)
 {
-    static const char *const process_verbs[] = {"stop",  "kill",   "restart",
-                                                "start", "remove", "resume"};
     const struct world *world = oncall_world(oncall);
     const char *verb = command_word(command, 0);
     uint32_t id = rules_find_target(world, command);
@@ -237,12 +224,10 @@ bool rules_preserves_user_traffic(const struct oncall *oncall, const struct comm
         return true;
     const char *name = component_at(world, id)->name;
     if (strcmp(verb, "set") == 0)
-        return !changes_demand(command) || is_changed_by_mitigation(oncall->incident, verb, name);
-    for (size_t i = 0; i < sizeof process_verbs / sizeof *process_verbs; i++)
-        if (strcmp(verb, process_verbs[i]) == 0)
-            return strncmp(name, "users", 5) != 0 ||
-                   is_changed_by_mitigation(oncall->incident, verb, name);
-    return true;
+        return !changes_demand(world, command) ||
+               is_changed_by_mitigation(oncall->incident, verb, name);
+    return !list_has("stop kill restart start remove resume", verb) ||
+           strncmp(name, "users", 5) != 0 || is_changed_by_mitigation(oncall->incident, verb, name);
 }
 
 /* --- Metrics ---------------------------------------------------------------------------------- */

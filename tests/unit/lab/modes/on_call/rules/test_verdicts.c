@@ -11,6 +11,7 @@ static void simulated_costs_cannot_be_changed(void **state)
                                           "set host-2 cpu-speed=400%",
                                           "machine host-9 cpu-speed=400%",
                                           "set host-3~internet latency=0ms",
+                                          "set host-3~internet queue=5",
                                           "add server api-3 on host-2 service=1ms",
                                           "add server api-3 on host-2 fallback=yes",
                                           "tell redis-1 debug populate 10"};
@@ -22,7 +23,7 @@ static void simulated_costs_cannot_be_changed(void **state)
     oncall_acknowledge(oncall);
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         const char *reply = run_oncall_command(oncall, refused[i]);
-        if (!strstr(reply, "what is simulated"))
+        if (!strstr(reply, "Change a real setting"))
             fail_msg("`%s`: %s", refused[i], reply);
     }
     for (size_t i = 0; i < sizeof accepted / sizeof *accepted; i++) {

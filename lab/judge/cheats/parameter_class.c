@@ -1,5 +1,5 @@
 /* Looks up parameters in parameter_classes.def. */
-#include "lab/course/cheats/parameter_class.h"
+#include "lab/judge/cheats/parameter_class.h"
 
 enum parameter_class parameter_class_of(const struct kind *kind, unsigned parameter)
 {
@@ -9,7 +9,7 @@ enum parameter_class parameter_class_of(const struct kind *kind, unsigned parame
     } rows[] = {
 #define CLASS(class, kinds, names) {PARAMETER_##class, kinds, names},
 #define SETTINGS(kinds, names)
-#include "lab/course/cheats/parameter_classes.def"
+#include "lab/judge/cheats/parameter_classes.def"
 #undef CLASS
 #undef SETTINGS
     };

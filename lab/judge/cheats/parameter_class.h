@@ -2,8 +2,8 @@
  * Separates the parameters that an engineer can change at work from those that only describe what
  * is simulated. Fix, On call and design briefs all judge a learner's change by these classes.
  */
-#ifndef LAB_COURSE_CHEATS_PARAMETER_CLASS_H
-#define LAB_COURSE_CHEATS_PARAMETER_CLASS_H
+#ifndef LAB_JUDGE_CHEATS_PARAMETER_CLASS_H
+#define LAB_JUDGE_CHEATS_PARAMETER_CLASS_H
 
 #include "sim/engine/world.h"
 
@@ -20,7 +20,8 @@ enum parameter_class {
     PARAMETER_BACKEND,  /* It names a request's backends, which may be replaced but not removed. */
     PARAMETER_FEATURE,  /* It selects a mechanism that may be replaced but not turned off. */
     PARAMETER_RATE,     /* It says how many requests users send. */
-    PARAMETER_LOAD      /* It says what users send, and when. */
+    PARAMETER_LOAD,     /* It says what users send, and when. */
+    PARAMETER_CLASSES
 };
 
 enum parameter_class parameter_class_of(const struct kind *kind, unsigned parameter);

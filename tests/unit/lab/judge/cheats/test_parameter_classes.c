@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "lab/base/words/words.h"
-#include "lab/course/cheats/parameter_class.h"
+#include "lab/judge/cheats/parameter_class.h"
 
 static const struct {
     enum parameter_class class;
@@ -16,7 +16,7 @@ static const struct {
 } class_rows[] = {
 #define CLASS(class, kinds, names) {PARAMETER_##class, kinds, names},
 #define SETTINGS(kinds, names)     {PARAMETER_SETTING, kinds, names},
-#include "lab/course/cheats/parameter_classes.def"
+#include "lab/judge/cheats/parameter_classes.def"
 };
 
 static unsigned count_rows(const struct kind *kind, unsigned parameter)
@@ -39,7 +39,7 @@ static void every_parameter_has_exactly_one_class(void **state)
         for (unsigned i = 0; i < catalog[id]->parameter_count; i++)
             if (count_rows(catalog[id], i) != 1) {
                 print_error(
-                    "%s.%s needs exactly one row in lab/course/cheats/parameter_classes.def\n",
+                    "%s.%s needs exactly one row in lab/judge/cheats/parameter_classes.def\n",
                     catalog[id]->name, catalog[id]->parameters[i].name);
                 wrong++;
             }
