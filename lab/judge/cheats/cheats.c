@@ -6,6 +6,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/judge/cheats/routes.h"
+#include "sim/engine/minmax.h"
 #include "sim/net/sql.h"
 #include "sim/net/way.h"
 
@@ -75,6 +76,10 @@ static const struct words sentences[CHEAT_REASONS] = {
                          "새 구성 요소도 {3}의 작업을 똑같이 하므로 {0}={1} 설정이 필요합니다."}},
     [CHEAT_GIVEN] = {{"the brief requires {0} to be {1}, but the design sets it to {2}",
                       "{0} 값은 과제에서 정한 조건입니다: {1} (이 설계에서는 {2})"}},
+    [CHEAT_NETWORK] =
+        {{"The change makes the network faster than this exercise allows ({0}={2}), but no setting "
+          "does that at work.",
+          "네트워크를 허용된 범위보다 빠르게 바꿨지만({0}={2}), 실무에는 그런 설정이 없습니다."}},
     [CHEAT_ROUTE_TIME] = {
         {"The route {3} declares a shorter time, but real work does not get faster that way.",
          "{3} 라우트에 더 짧은 시간을 지정했지만, 실제 작업은 그렇게 해서 빨라지지 않습니다."}}};
@@ -259,13 +264,15 @@ bool cheats_find_in_component(struct cheat_check *check, uint32_t id, uint32_t o
 
 bool cheats_find_in_world(struct cheat_check *check)
 {
+    if (cheats_find_in_network(check))
+        return true;
     for (uint32_t id = 0; (id = component_next(check->changed, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(check->changed, id);
         if (cheats_find_in_component(check, id, cheats_find_original(check->original, component),
                                      !component_find(check->original, component->name)))
             return true;
     }
-    return cheats_find_in_network(check);
+    return false;
 }
 
 /* --- The network ------------------------------------------------------------------------------ */
@@ -292,9 +299,15 @@ static bool cheats_find_in_path(struct cheat_check *check, const char *from, con
             continue;
 
         const struct parameter *row = &catalog[KIND_LINK]->parameters[i];
-        struct cheat cheat = {.reason = CHEAT_SIMULATED, .key = row->name, .is_explicit = true};
+        struct cheat cheat = {.reason = CHEAT_NETWORK,
+                              .key = row->name,
+                              .gain = max_u64(before, after) - min_u64(before, after),
+                              .is_explicit = true};
         text_printf(&TEXT(cheat.component), "%s~%s", from, to);
-        parameter_add(&TEXT(cheat.required), check->original, row, before);
+        const uint32_t link = component_find(check->original, cheat.component);
+        if (link) /* Both directions have the link's own name. */
+            text_add(&TEXT_CLEARED(cheat.component), component_at(check->original, link)->name);
+        parameter_add(&TEXT(cheat.found), check->changed, row, after);
         if (cheats_report(check, &cheat))
             return true;
     }

@@ -25,6 +25,7 @@ enum cheat_reason {
     CHEAT_REMOVED,    /* A backend or a mechanism is turned off. */
     CHEAT_IMITATED,   /* A new component has an easier job than its peer. */
     CHEAT_GIVEN,      /* The brief states the value. */
+    CHEAT_NETWORK,    /* The network between two hosts is faster. */
     CHEAT_ROUTE_TIME, /* A route declares a shorter time. Its key is "time". */
     CHEAT_REASONS
 };
@@ -35,6 +36,7 @@ struct cheat {
     const char *key;
     char original[NAME_BYTES]; /* The component with which it was compared, or "". */
     char required[CHEAT_VALUE_BYTES], found[CHEAT_VALUE_BYTES];
+    uint64_t gain;    /* How much faster the network is, in the unit of the key. */
     bool is_explicit; /* The change states the value, instead of leaving a default. */
 };
 
@@ -50,7 +52,7 @@ struct cheat_check {
 /* Each of these returns true if it finds a cheat that is not allowed, which it stores in `cheat`.
  */
 
-/* Compares every component with its original, and then the network. */
+/* Compares the network, and then every component with its original. */
 bool cheats_find_in_world(struct cheat_check *check);
 /* `original` may be 0, and then only a policy that enforces the default costs finds anything. */
 bool cheats_find_in_component(struct cheat_check *check, uint32_t id, uint32_t original,

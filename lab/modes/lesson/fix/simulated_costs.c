@@ -1,6 +1,6 @@
 /*
  * Applies the check for cheats to a typed change. If an option eases a parameter, the learner may
- * try other values, but no route may declare a shorter time than the fastest option does.
+ * try other values, but neither a route nor the network may be faster than in the fastest option.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -8,11 +8,17 @@
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/fix/table.h"
 
+#define MAX_OFFERED_CHEATS 128
+
 struct cost_search {
     const struct fix_table *table;
     struct session *unchanged;
     const struct world *original, *ended;
-    struct text offered; /* It lists what the lesson's own options ease. */
+    struct offered_cheat {
+        char path[FIX_NAME_BYTES];
+        uint64_t gain;
+    } offers[MAX_OFFERED_CHEATS]; /* What the lesson's own options ease. */
+    unsigned offer_count;
     bool is_reading_options;
     struct session *fastest; /* The option with the fastest routes, or NULL if none is faster. */
     struct cheat_check check;
@@ -25,13 +31,17 @@ static bool simulated_costs_is_offered(const struct cheat *cheat, void *user)
         return search->is_reading_options;
 
     /* An option that adds a cheaper component does not offer to make the existing ones cheaper. */
-    char entry[FIX_NAME_BYTES];
-    text_printf(&TEXT_CLEARED(entry), " %s.%s ",
+    struct offered_cheat offer = {.gain = cheat->gain};
+    text_printf(&TEXT(offer.path), "%s.%s",
                 component_find(search->original, cheat->component) ? cheat->component : "*",
                 cheat->key);
-    if (search->is_reading_options && !strstr(search->offered.at, entry))
-        text_add(&search->offered, entry);
-    return search->is_reading_options || strstr(search->offered.at, entry);
+    for (unsigned i = 0; i < search->offer_count; i++)
+        if (strcmp(search->offers[i].path, offer.path) == 0 && search->offers[i].gain >= offer.gain)
+            return true;
+
+    if (search->is_reading_options && search->offer_count < MAX_OFFERED_CHEATS)
+        search->offers[search->offer_count++] = offer;
+    return search->is_reading_options;
 }
 
 static bool simulated_costs_has_faster_route(const struct world *before, const struct world *after)
@@ -116,13 +126,12 @@ static void simulated_costs_read_options(struct cost_search *search)
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
                            struct session *unchanged, const struct world *ended)
 {
-    char offered[4096], *commands = table_commands(table, &trial->change);
+    char *commands = table_commands(table, &trial->change);
     struct cost_search search = {
         .table = table,
         .unchanged = unchanged,
         .original = session_variant(unchanged, 0)->world,
         .ended = ended,
-        .offered = TEXT_CLEARED(offered),
         .check = {.policy = POLICY_FIX, .is_allowed = simulated_costs_is_offered, .user = &search}};
 
     bool is_found = simulated_costs_search(&search, commands);

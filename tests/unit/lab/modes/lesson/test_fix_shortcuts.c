@@ -52,25 +52,28 @@ static void a_follow_up_continues_the_run(void **state)
     close_lab(lab);
 }
 
-static void a_faster_network_is_a_cheat(void **state)
+static void the_network_is_no_faster_than_in_an_option(void **state)
 {
-    static const char *const cheats[][2] = {
-        {"network latency=0.1ms", "network.latency to be 0.5ms"},
-        {"set network bandwidth=10Gbit", "network.bandwidth to be 1Gbit"},
-        {"link app-1 redis-1 latency=0.1ms", "latency to be 0.5ms"},
-        {"link redis-1 -> app-1 bandwidth=10Gbit", "bandwidth to be 1Gbit"},
-        {"machine near && link near redis-1 latency=0ms", "latency to be 0.5ms"},
-        {"set far -> app-1 loss=0%", "far~app-1.loss to be 1%"},
-        {"remove app-1~far", "app-1~far.latency to be 9ms"},
-        {"remove far && machine far", "latency to be 9ms"}};
+    static const char *const rows[][3] = {
+        {"network latency=0.1ms", "cost", "latency=100us"},
+        {"set network bandwidth=10Gbit", "cost", "bandwidth=10Gbit"},
+        {"link app-1 redis-1 latency=0.1ms", "cost", "latency=100us"},
+        {"link redis-1 -> app-1 bandwidth=10Gbit", "cost", "redis-1~app-1.bandwidth=10Gbit"},
+        {"machine near && link near redis-1 latency=0.2ms", "cost", "latency=200us"},
+        {"set far -> app-1 loss=0%", "cost", "app-1~far.loss=0%"},
+        {"remove app-1~far", "cost", "app-1~far.latency=500us"},
+        {"set app-1~far latency=3ms", "cost", "app-1~far.latency=3ms"},
+        {"set app-1~far latency=4ms", "passes", ""},
+        {"set far -> app-1 latency=5ms", "passes", ""}};
     (void)state;
     folder_change(&skeleton, "world.lab", "at 10s power-cut",
                   "machine far\nlink app-1 far latency=9ms loss=1%\nat 10s power-cut");
+    folder_change_both(&skeleton, LAST_GOAL, "reveal set app-1~far latency=4ms\n" LAST_GOAL);
     struct lab *lab = open_fix(1, 80, 24);
-    for (size_t i = 0; i < sizeof cheats / sizeof *cheats; i++) {
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char commands[FIX_CUSTOM_BYTES] = "";
-        text_printf(&TEXT(commands), AOF_ON " appendfsync=always && %s", cheats[i][0]);
-        assert_verdict(lab, commands, "cost", cheats[i][1]);
+        text_printf(&TEXT(commands), AOF_ON " appendfsync=always && %s", rows[i][0]);
+        assert_verdict(lab, commands, rows[i][1], rows[i][2]);
     }
     close_lab(lab);
 }
@@ -187,7 +190,7 @@ int main(void)
         ON_SKELETON(a_lesson_without_rules_keeps_its_fault),
         ON_SKELETON(a_lesson_adds_requirements_and_fixed_settings),
         ON_SKELETON(a_follow_up_continues_the_run),
-        ON_SKELETON(a_faster_network_is_a_cheat),
+        ON_SKELETON(the_network_is_no_faster_than_in_an_option),
         ON_SKELETON(a_text_describes_its_run),
         cmocka_unit_test(stuck_requests_do_not_meet_a_goal),
         ON_SKELETON(a_typed_change_gets_only_a_confirmed_miss),
