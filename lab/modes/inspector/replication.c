@@ -194,8 +194,7 @@ static bool is_asynchronous(struct frame_context *frame, const struct part *prim
     int parameter_index = parameter_find(catalog[primary->kind], "synchronous_standby_names");
     if (parameter_index >= 0)
         return !*parameter_text(model_world(frame->model), primary->id, (unsigned)parameter_index);
-    return !look_setting(frame->looks[0], primary, "rpl_semi_sync_source_enabled") &&
-           !look_setting(frame->looks[0], primary, "rpl_semi_sync_master_enabled");
+    return !look_setting(frame->looks[0], primary, "rpl_semi_sync_source_enabled");
 }
 
 static const char *unreplicated_text(struct frame_context *frame, const struct part *primary)

@@ -1,6 +1,7 @@
 /* The copy of a world's parts and figures that the screens draw from. */
 #include "lab/session/snapshot/look.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -429,9 +430,21 @@ void look_count_online_users(struct look *look, struct world *world)
     }
 }
 
+/* Callers probe components of any kind, but a name that no kind has is a mistake in the caller.
+ * tests/source/looked-up-names finds most such names without running the code. */
+__attribute__((unused)) static bool some_kind_has(int (*find)(const struct kind *, const char *),
+                                                  const char *name)
+{
+    for (unsigned kind = 1; kind < KIND_COUNT; kind++)
+        if (find(catalog[kind], name) >= 0)
+            return true;
+    return false;
+}
+
 uint64_t look_setting(const struct look *look, const struct part *part, const char *parameter)
 {
     int row = part ? parameter_find(catalog[part->kind], parameter) : -1;
+    assert(row >= 0 || some_kind_has(parameter_find, parameter));
     uint32_t at = row < 0 ? 0 : part->first_setting + (uint32_t)row;
     return row < 0 || at >= look->setting_count ? 0 : look->settings[at];
 }
@@ -439,6 +452,7 @@ uint64_t look_setting(const struct look *look, const struct part *part, const ch
 int64_t look_number(const struct look *look, const struct part *part, const char *metric)
 {
     const struct figure *figure = look_figure_of(look, part, metric);
+    assert(figure || some_kind_has(metric_find, metric));
     return figure && figure->known && !figure->hidden ? figure->value.number : 0;
 }
 
