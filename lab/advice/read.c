@@ -8,6 +8,7 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/session/language/language.h"
+#include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"
 
 #define ADVICE_CODE_BYTES 8192
@@ -43,15 +44,11 @@ struct advice_reader {
 static bool advice_read_block(struct advice *advice, const struct command *reference, int depth,
                               struct error *error);
 
-/* Returns the value of `NAME=VALUE` among the words after the first, or NULL. */
 static const char *advice_find_value(const struct command *words, const char *name, size_t bytes)
 {
-    for (unsigned i = 1; i < words->count; i++) {
-        const char *word = command_word(words, i);
-        if (strncmp(word, name, bytes) == 0 && word[bytes] == '=')
-            return word + bytes + 1;
-    }
-    return NULL;
+    char key[COMMAND_BYTES];
+    text_add_bytes(&TEXT(key), name, bytes);
+    return command_value_of(words, key);
 }
 
 static const char *advice_next_line(struct advice_reader *reader)
@@ -135,7 +132,7 @@ static enum advice_line advice_keep_line(struct advice_reader *reader, const cha
 static void advice_get_translations(const struct command *words, const char *to[LANGUAGES])
 {
     to[LANGUAGE_EN] = command_word(words, 1);
-    to[LANGUAGE_KO] = advice_find_value(words, "ko", 2);
+    to[LANGUAGE_KO] = command_value_of(words, "ko");
     if (!to[LANGUAGE_KO])
         to[LANGUAGE_KO] = to[LANGUAGE_EN];
 }

@@ -168,9 +168,9 @@ void outputs_rewound(struct outputs *outputs, int variant, const struct world *w
 void outputs_closed(struct outputs *outputs, int variant)
 {
     if (outputs->trace.output)
-        trace_file_closed(&outputs->trace, variant);
+        variant_files_remove(&outputs->trace.files, variant);
     if (outputs->pcap.output)
-        pcap_file_closed(&outputs->pcap, variant);
+        variant_files_remove(&outputs->pcap.files, variant);
     if (outputs->chart)
         run_chart_on_variant_closed(outputs->chart, variant);
 }
@@ -195,9 +195,9 @@ void outputs_every(struct outputs *outputs, struct session *session)
 
 const char *outputs_failed_path(const struct outputs *outputs)
 {
-    if (outputs->trace.base && ferror(outputs->trace.base))
+    if (outputs->trace.files.base && ferror(outputs->trace.files.base))
         return outputs->paths[OUTPUT_trace];
-    if (outputs->pcap.base && ferror(outputs->pcap.base))
+    if (outputs->pcap.files.base && ferror(outputs->pcap.files.base))
         return outputs->paths[OUTPUT_pcap];
     return NULL;
 }

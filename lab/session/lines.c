@@ -3,6 +3,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "lab/base/words/words.h"
 #include "lab/session/forward_references.h"
 #include "lab/session/language/chain.h"
@@ -94,8 +95,7 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
         error_set(error, ERROR_ZERO_BYTE, 0, NULL);
         error->line = number - 1 + language_line_count(line, strlen(line));
         error->column = 1;
-        for (const char *c = strrchr(line, '\n') ? strrchr(line, '\n') + 1 : line; *c; c++)
-            error->column += ((unsigned char)*c & 0xC0) != 0x80;
+        utf8_advance_position(line, line + strlen(line), &(uint32_t){0}, &error->column);
     }
     free(line);
     if (!split || !whole)

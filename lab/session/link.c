@@ -7,13 +7,12 @@
 #include <zlib.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/base64.h"
 #include "lab/session/language/commands.h"
 #include "lab/base/paths/address.h"
 #include "lab/version.h"
 
 #define CRC_BYTES 4
-
-static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /* Stores the script's CRC-32. Raw deflate has no checksum, so it would not detect a changed
  * character. */
@@ -22,21 +21,6 @@ static void store_script_crc(unsigned char sum[CRC_BYTES], const char *script, s
     uLong crc = crc32(0, (const Bytef *)script, (uInt)bytes);
     for (unsigned i = 0; i < CRC_BYTES; i++)
         sum[i] = (unsigned char)(crc >> 8 * i);
-}
-
-static char *base64url_encode(const unsigned char *bytes, size_t count)
-{
-    char *encoded = xmalloc(count / 3 * 4 + 5), *to = encoded;
-    unsigned accumulator = 0, bits = 0;
-    for (size_t i = 0; i < count; i++) {
-        accumulator = (accumulator & 0xff) << 8 | bytes[i];
-        for (bits += 8; bits >= 6; bits -= 6)
-            *to++ = alphabet[accumulator >> (bits - 6) & 63];
-    }
-    if (bits)
-        *to++ = alphabet[accumulator << (6 - bits) & 63];
-    *to = 0;
-    return encoded;
 }
 
 char *link_pack(const char *script, size_t bytes)
@@ -50,7 +34,7 @@ char *link_pack(const char *script, size_t bytes)
     if (deflate(&stream, Z_FINISH) != Z_STREAM_END)
         abort();
     store_script_crc(stream.next_out, script, bytes);
-    char *encoded = base64url_encode(packed, stream.total_out + CRC_BYTES);
+    char *encoded = base64_encode(packed, stream.total_out + CRC_BYTES, BASE64_URL);
     deflateEnd(&stream);
     free(packed);
     return encoded;
@@ -58,27 +42,13 @@ char *link_pack(const char *script, size_t bytes)
 
 /* --- Decoding --------------------------------------------------------------------------------- */
 
-/* Decodes base64url up to the first character outside the alphabet, because punctuation may
- * follow a link. */
+/* A link may be percent-encoded, and punctuation may follow it. */
 static size_t base64url_decode(const char *at, const char *end, unsigned char *bytes)
 {
-    unsigned accumulator = 0, bits = 0;
-    size_t count = 0;
-    while (at < end) {
-        char character = address_decode_byte(&at, end);
-        const char *match = character ? strchr(alphabet, character) : NULL;
-        if (character && strchr(" \t\r\n", character))
-            continue;
-        if (!match)
-            break;
-        accumulator = (accumulator & 0xff) << 6 | (unsigned)(match - alphabet);
-        bits += 6;
-        if (bits >= 8) {
-            bits -= 8;
-            bytes[count++] = (unsigned char)(accumulator >> bits);
-        }
-    }
-    return count;
+    char *letters = (char *)bytes, *letters_end = letters;
+    while (at < end)
+        *letters_end++ = address_decode_byte(&at, end);
+    return base64_decode(bytes, &(const char *){letters}, letters_end, BASE64_URL);
 }
 
 /* Decompresses and validates a script. `script` must have room for LINK_RUN_MAX_BYTES + 2 bytes. */

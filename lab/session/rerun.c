@@ -8,6 +8,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
+#include "sim/engine/command_append.h"
 
 #define CHANGES_MOST 8
 
@@ -19,15 +20,6 @@ struct change {
     struct command command;
     unsigned from; /* Index of the change's first word in the line. */
 };
-
-static void word_copy(struct command *to, const struct command *from, unsigned word, size_t bytes)
-{
-    struct command_word *copy = &to->words[to->count++];
-    *copy = from->words[word];
-    copy->start = to->used;
-    memcpy(to->bytes + to->used, command_word(from, word), bytes);
-    to->used = (uint16_t)(to->used + bytes + 1);
-}
 
 /* Splits the line at each && or ; that is or ends a word.  Returns the number of commands. */
 static unsigned parse_changes(const struct command *line, struct change changes[CHANGES_MOST])
@@ -49,7 +41,8 @@ static unsigned parse_changes(const struct command *line, struct change changes[
             changes[count++].from = word;
         }
         if (bytes > 0)
-            word_copy(&changes[count - 1].command, line, word, bytes);
+            command_append_bytes(&changes[count - 1].command, command_word(line, word), bytes,
+                                 line->words[word]);
         open = !ends && (open || bytes > 0);
     }
     return count;

@@ -13,6 +13,7 @@
 #include "lab/base/files/grow.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/script.h"
+#include "sim/engine/command_append.h"
 #include "sim/pairs.h"
 
 enum write_state { UNWRITTEN, WRITING_IN_PROGRESS, WRITTEN };
@@ -58,15 +59,9 @@ static struct entry *find_entry(const struct world_writer *writer, const char *n
 
 static bool push_word(struct command *command, const char *word)
 {
-    size_t bytes = strlen(word) + 1;
-    if (command->count == COMMAND_WORDS || command->used + bytes > sizeof command->bytes)
-        return false;
-    bool has_empty_value = bytes > 1 && strchr(word, '=') == word + bytes - 2;
-    command->words[command->count++] =
-        (struct command_word){.start = command->used, .quoted = has_empty_value};
-    memcpy(command->bytes + command->used, word, bytes);
-    command->used = (uint16_t)(command->used + bytes);
-    return true;
+    const char *equals = strchr(word, '=');
+    const bool has_empty_value = equals && !equals[1];
+    return command_append(command, word, has_empty_value);
 }
 
 /* Whether the pair only unsets a parameter, so that a file can leave it out. */

@@ -27,7 +27,7 @@ $(CACHE)/sqlite3.o: $(CACHE)/sqlite/sqlite3.c
 	$(CC) -Oz -w $(SQLITE_FLAGS) -c $< -o $@
 
 UNISTRING := $(addprefix unistr/,u8-check u8-cpy u8-mblen u8-mbtouc u8-mbtouc-aux u8-mbtouc-unsafe \
-    u8-mbtouc-unsafe-aux u8-mbtoucr u8-strmbtouc u8-uctomb u8-uctomb-aux) \
+    u8-mbtouc-unsafe-aux u8-mbsnlen u8-mbtoucr u8-strmbtouc u8-uctomb u8-uctomb-aux) \
   $(addprefix unictype/,categ_Cf categ_test pr_variation_selector) \
   $(addprefix unigbrk/,u8-grapheme-next uc-gbrk-prop uc-is-grapheme-break) uniwidth/width
 LUA := $(addprefix lua5.1/src/l,api auxlib baselib code debug do dump func gc lex mathlib mem object opcodes parser state \

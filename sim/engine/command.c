@@ -4,16 +4,25 @@
 #include <stdarg.h>
 #include <string.h>
 
-static bool word_append(struct command *command, const char *word, struct command_word place)
+#include "sim/engine/command_append.h"
+
+bool command_append_bytes(struct command *command, const char *word, size_t bytes,
+                          struct command_word place)
 {
-    size_t bytes = strlen(word) + 1;
-    if (command->count == COMMAND_WORDS || command->used + bytes > COMMAND_BYTES)
+    if (command->count == COMMAND_WORDS || command->used + bytes >= COMMAND_BYTES)
         return false;
     place.start = command->used;
     memcpy(command->bytes + command->used, word, bytes);
+    command->bytes[command->used + bytes] = '\0';
     command->words[command->count++] = place;
-    command->used = (uint16_t)(command->used + bytes);
+    command->used = (uint16_t)(command->used + bytes + 1);
     return true;
+}
+
+bool command_append(struct command *command, const char *word, bool is_quoted)
+{
+    return command_append_bytes(command, word, strlen(word),
+                                (struct command_word){.quoted = is_quoted});
 }
 
 void command_tail(struct command *to, const struct command *from, unsigned skip)
@@ -21,7 +30,8 @@ void command_tail(struct command *to, const struct command *from, unsigned skip)
     memset(to, 0, sizeof *to);
     to->line = from->line;
     for (unsigned i = skip; i < from->count; i++)
-        word_append(to, command_word(from, i), from->words[i]);
+        command_append_bytes(to, command_word(from, i), strlen(command_word(from, i)),
+                             from->words[i]);
 }
 
 void command_of(struct command *command, const char *first, ...)
@@ -30,7 +40,7 @@ void command_of(struct command *command, const char *first, ...)
     memset(command, 0, sizeof *command);
     va_start(more, first);
     for (const char *word = first; word; word = va_arg(more, const char *))
-        if (!word_append(command, word, (struct command_word){0, 0, 0, 0}))
+        if (!command_append(command, word, false))
             break;
     va_end(more);
 }

@@ -11,12 +11,6 @@
 
 #define CONFIG_ERROR_BYTES 100
 
-static uint64_t file_value(const struct world *world, uint32_t id, unsigned parameter)
-{
-    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    return file[parameter];
-}
-
 /* --- Validation ------------------------------------------------------------------------------- */
 
 /* A default timeout is not an error, because it is capped at the interval. */
@@ -24,8 +18,8 @@ static bool prometheus_config_is_invalid(const struct world *world, uint32_t id,
                                          struct text *reason)
 {
     if (!parameter_is_written(world, id, MONITOR_SCRAPE_TIMEOUT) ||
-        file_value(world, id, MONITOR_SCRAPE_TIMEOUT) <=
-            file_value(world, id, MONITOR_SCRAPE_INTERVAL))
+        parameter_get_configured(world, id, MONITOR_SCRAPE_TIMEOUT) <=
+            parameter_get_configured(world, id, MONITOR_SCRAPE_INTERVAL))
         return false;
     text_add(reason, "global scrape timeout greater than scrape interval");
     return true;
@@ -42,7 +36,8 @@ static bool is_listed(const char *labels, const char *end, const char *wanted)
 
 static bool group_by_is_invalid(const struct world *world, uint32_t id, struct text *reason)
 {
-    const char *labels = string_at(world, (ref)file_value(world, id, MONITOR_GROUP_BY));
+    const char *labels =
+        string_at(world, (ref)parameter_get_configured(world, id, MONITOR_GROUP_BY));
     const char *next = labels;
     char label[NAME_BYTES];
     unsigned wildcard_count = 0, label_count = 0;
@@ -69,7 +64,7 @@ bool monitor_labels_are_valid(const struct world *world, uint32_t id)
 static bool manager_config_is_invalid(const struct world *world, uint32_t id, struct text *reason)
 {
     if (!group_by_is_invalid(world, id, reason) &&
-        file_value(world, id, MONITOR_REPEAT_INTERVAL) == 0)
+        parameter_get_configured(world, id, MONITOR_REPEAT_INTERVAL) == 0)
         text_add(reason, "repeat_interval cannot be zero");
     return reason->used != 0;
 }
@@ -124,7 +119,7 @@ static uint64_t copy_monitor_setting(struct world *world, unsigned parameter, ui
 static void apply_monitor_config(struct world *world, uint32_t id, enum monitor_program program)
 {
     for (unsigned i = first_program_parameter(program); i < program_parameters_end(program); i++) {
-        uint64_t running = copy_monitor_setting(world, i, file_value(world, id, i));
+        uint64_t running = copy_monitor_setting(world, i, parameter_get_configured(world, id, i));
         uint64_t saved = copy_monitor_setting(world, i, running);
         parameter_put(world, id, i, running);
         if (monitor_parameters[i].unit == UNIT_TEXT)

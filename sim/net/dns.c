@@ -6,8 +6,7 @@
 /* The configuration file holds the record, because `set` changes it while the process is down. */
 static uint64_t record_value(const struct world *world, uint32_t endpoint, unsigned parameter)
 {
-    const uint64_t *values = arena_at(&world->region, component_at(world, endpoint)->file);
-    return values[parameter];
+    return parameter_get_configured(world, endpoint, parameter);
 }
 
 const char *dns_target_name(const struct world *world, uint32_t endpoint)

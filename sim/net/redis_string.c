@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/engine/ascii.h"
+
 #define VARINT_CONTINUATION 0x80u /* Another byte of the length follows. */
 
 struct string string_of(const char *text)
@@ -80,17 +82,10 @@ uint32_t strings_unpack(const char *at, uint32_t bytes, struct string *strings, 
 
 /* --- Comparing -------------------------------------------------------------------------------- */
 
-static char lower(char c)
-{
-    if (c >= 'A' && c <= 'Z')
-        return (char)(c + ('a' - 'A'));
-    return c;
-}
-
 bool string_is(struct string string, const char *name)
 {
     for (uint32_t i = 0; i < string.bytes; i++)
-        if (name[i] == '\0' || lower(string.at[i]) != lower(name[i]))
+        if (name[i] == '\0' || ascii_lower(string.at[i]) != ascii_lower(name[i]))
             return false;
     return name[string.bytes] == '\0';
 }

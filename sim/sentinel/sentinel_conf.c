@@ -57,12 +57,6 @@ static int conf_find_option(const struct config_line *line)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static uint64_t conf_setting(const struct world *world, uint32_t id, unsigned parameter)
-{
-    const uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
-    return values[parameter];
-}
-
 static void conf_append_address(struct text *text, const struct world *world, uint32_t id,
                                 uint32_t component)
 {
@@ -83,7 +77,7 @@ static void conf_append_value(struct text *text, const struct world *world, uint
         text_add_u64(text, sentinel->epoch);
     } else if (option == CONF_MONITOR) {
         conf_append_address(text, world, id, master);
-        text_printf(text, " %" PRIu64, conf_setting(world, id, SENTINEL_QUORUM));
+        text_printf(text, " %" PRIu64, parameter_get_configured(world, id, SENTINEL_QUORUM));
     } else if (option == CONF_CONFIG_EPOCH) {
         text_add_u64(text, sentinel->config_epoch);
     } else if (option == CONF_LEADER_EPOCH) {
@@ -98,7 +92,7 @@ static void conf_append_value(struct text *text, const struct world *world, uint
         conf_append_address(text, world, id, peer->component);
         text_printf(text, " %s", REPL_ID(peer->runid));
     } else {
-        text_add_u64(text, conf_setting(world, id, conf_options[option].parameter));
+        text_add_u64(text, parameter_get_configured(world, id, conf_options[option].parameter));
     }
 }
 

@@ -1,4 +1,5 @@
 /* Implements the options and subcommands of `redis-cli --cluster` (redis-cli 7.0.15). */
+#include "sim/engine/command_append.h"
 #include "sim/shell_tools/cluster_manager.h"
 
 /* Returns the number of words that the option takes, including itself. */
@@ -221,10 +222,7 @@ static bool manager_call(struct cluster_manager *manager)
     /* The words fit, because they are part of a longer command. */
     for (unsigned i = 1; i < options->count; i++) {
         const char *word = manager_operand(manager, i);
-        size_t bytes = strlen(word) + 1;
-        args.words[args.count++] = (struct command_word){.start = args.used};
-        memcpy(args.bytes + args.used, word, bytes);
-        args.used = (uint16_t)(args.used + bytes);
+        command_append(&args, word, false);
         text_printf(manager->text, " %s", word);
     }
     text_add_char(manager->text, '\n');

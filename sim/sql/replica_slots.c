@@ -2,6 +2,7 @@
  * Implements replication slots, and computes how much old log the slots, the archiver and base
  * backups retain.
  */
+#include "sim/engine/minmax.h"
 #include "sim/sql/replica_state.h"
 
 uint32_t slot_of_standby(const struct replication_state *state, const char *name)
@@ -111,17 +112,12 @@ bool replication_slot_row(const struct world *world, uint32_t id, uint32_t i, st
     return false;
 }
 
-static uint64_t larger(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
-
 uint64_t replication_slot_bytes(const struct world *world, uint32_t id)
 {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
-        bytes = larger(bytes, slot_retained_bytes(sql_of(world, id),
-                                                  &replication_state_of(world, id)->slots[i]));
+        bytes = max_u64(bytes, slot_retained_bytes(sql_of(world, id),
+                                                   &replication_state_of(world, id)->slots[i]));
     return bytes;
 }
 
@@ -131,11 +127,11 @@ uint64_t replication_retained_bytes(const struct world *world, uint32_t id)
     const struct sql *db = sql_of(world, id);
     uint64_t bytes = replication_slot_bytes(world, id);
     if (db->settings.archive_mode && !db->replication.standby)
-        bytes = larger(bytes, log_bytes_after(db, state->archiver.lsn));
+        bytes = max_u64(bytes, log_bytes_after(db, state->archiver.lsn));
     /* pg_basebackup holds a slot for as long as it runs. */
     for (uint32_t i = 0; i < state->senders.count; i++)
         if (sender_at(world, state, i)->state == SENDER_BACKUP)
-            bytes = larger(
+            bytes = max_u64(
                 bytes, log_bytes_after(db, sql_lsn(world, db, sender_at(world, state, i)->sent)));
     return bytes;
 }

@@ -15,8 +15,8 @@
 
 enum { FAULT_ROWS = 4, HEAL_ROW = 6, DISK_ROW = 7 };
 
-static void add(const struct model *model, struct panel_row *rows, unsigned *count,
-                const char *verb, const char *name)
+void panel_add_row(const struct model *model, struct panel_row *rows, unsigned *count,
+                   const char *verb, const char *name)
 {
     if (*count == PANEL_MAX || !verb_find(verb))
         return;
@@ -34,22 +34,22 @@ static unsigned panel_faults(const struct model *model, struct panel_row rows[PA
     if (!part)
         return 0;
     if (catalog[part->kind]->process && part->up) {
-        add(model, rows, &count, "kill", part->name);
-        add(model, rows, &count, "stop", part->name);
-        add(model, rows, &count, part->paused ? "resume" : "pause", part->name);
+        panel_add_row(model, rows, &count, "kill", part->name);
+        panel_add_row(model, rows, &count, "stop", part->name);
+        panel_add_row(model, rows, &count, part->paused ? "resume" : "pause", part->name);
     } else if (catalog[part->kind]->process) {
-        add(model, rows, &count, "start", part->name);
+        panel_add_row(model, rows, &count, "start", part->name);
     }
     const struct part *machine = look_part_id(&model->look, part->machine);
     if (!machine) /* a link */
         return count;
     bool has_power = machine->up || look_is_booting(&model->look, machine);
-    add(model, rows, &count, has_power ? "power-cut" : "power-on", machine->name);
+    panel_add_row(model, rows, &count, has_power ? "power-cut" : "power-on", machine->name);
     if (machine->up) {
-        add(model, rows, &count, "isolate", machine->name);
-        add(model, rows, &count, "fill-disk", machine->name);
+        panel_add_row(model, rows, &count, "isolate", machine->name);
+        panel_add_row(model, rows, &count, "fill-disk", machine->name);
     }
-    add(model, rows, &count, "heal", "all");
+    panel_add_row(model, rows, &count, "heal", "all");
     return count;
 }
 
@@ -69,7 +69,7 @@ static void put_repair(const struct model *model, struct panel_row *rows, unsign
                        const char *verb, const char *name)
 {
     struct panel_row row;
-    add(model, &row, &(unsigned){0}, verb, name);
+    panel_add_row(model, &row, &(unsigned){0}, verb, name);
     for (unsigned i = 0; i < FAULT_ROWS; i++)
         if (strcmp(rows[i].line, row.line) == 0)
             return;

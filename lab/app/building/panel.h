@@ -10,5 +10,8 @@ unsigned panel_rows(const struct model *model, struct panel_row rows[PANEL_MAX])
 unsigned panel_suggestions(const struct model *model, struct panel_row rows[PANEL_MAX]);
 /* Runs the row with this index.  Returns false if there is none. */
 bool panel_press(struct model *model, unsigned index);
+/* Appends the row "VERB NAME", if there is room and the verb exists. */
+void panel_add_row(const struct model *model, struct panel_row *rows, unsigned *count,
+                   const char *verb, const char *name);
 
 #endif

@@ -74,12 +74,6 @@ void slow_heard(struct drive *drive, uint64_t time_ns)
     drive->slow_at_ns = time_ns;
 }
 
-bool slow_is_on(const struct drive *drive, uint64_t now_ns)
-{
-    return drive->slow == SLOW_FAULT &&
-           distance(now_ns, drive->slow_at_ns) < stages[STAGES - 1].within_ns;
-}
-
 bool slow_leave(struct drive *drive)
 {
     if (!slow_can_end(drive))

@@ -15,8 +15,6 @@ bool slow_begin(struct model *model);
 void slow_pace(struct drive *drive, const struct pace *pace, uint64_t now_ns);
 /* News came. */
 void slow_heard(struct drive *drive, uint64_t time_ns);
-/* The clock is within the moment of a fault that is gone through slowly. */
-bool slow_is_on(const struct drive *drive, uint64_t now_ns);
 /* The speed is below x1 because of a fault; it is x1 again (false: it was not). */
 bool slow_can_end(const struct drive *drive);
 bool slow_leave(struct drive *drive);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/base/words/utf8.h"
 #include "lab/session/language/shell/editor.h"
 #include "lab/session/shell.h"
 
@@ -136,8 +137,7 @@ struct field *file_editor_get_field(const struct model *model)
     const struct edit_version *now = &editor->buffer.now;
     const size_t start = edit_version_line_start(now, now->cursor);
     int bytes = ui_min((int)(edit_version_line_end(now, start) - start), FIELD_BYTES - 1);
-    while (bytes && (now->text[start + (size_t)bytes] & 0xc0) == 0x80)
-        bytes--;
+    bytes = (int)utf8_character_start(now->text + start, (size_t)bytes);
 
     text_add_bytes(&TEXT_CLEARED(editor->line.text), now->text + start, (size_t)bytes);
     editor->line.used = (uint32_t)bytes;

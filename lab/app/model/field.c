@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/base/words/utf8.h"
+
 void field_clear(struct field *field)
 {
     memset(field, 0, sizeof *field);
@@ -28,21 +30,12 @@ void field_set(struct field *field, const char *text)
 
 static uint32_t before(const struct field *field, uint32_t at)
 {
-    do {
-        if (at == 0)
-            return 0;
-        at--;
-    } while (((unsigned char)field->text[at] & 0xc0) == 0x80);
-    return at;
+    return at == 0 ? 0 : (uint32_t)utf8_character_start(field->text, at - 1);
 }
 
 static uint32_t after(const struct field *field, uint32_t at)
 {
-    if (at < field->used)
-        at++;
-    while (at < field->used && ((unsigned char)field->text[at] & 0xc0) == 0x80)
-        at++;
-    return at;
+    return at < field->used ? (uint32_t)(utf8_next(field->text + at) - field->text) : at;
 }
 
 static void take_out(struct field *field, uint32_t from, uint32_t to)

@@ -169,15 +169,6 @@ bool figures_is_default(const struct model *model, const struct part *part, unsi
            number == parameter_get(world, part->id, parameter);
 }
 
-int64_t acked_by_all(const struct look *look)
-{
-    int64_t sum = 0;
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (part_is_user(&look->parts[i]))
-            sum += look_number(look, &look->parts[i], "acked");
-    return sum;
-}
-
 /* In the words of its table; a peak and what grew since a mark are called as the metric is. */
 const char *metric_words_in(const struct model *model, const struct look *look, const char *name)
 {

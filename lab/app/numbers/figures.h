@@ -37,7 +37,6 @@ const char *figures_unit(const struct model *model);
 /* Returns true if a client that represents users writes, or if there is no such client. */
 bool figures_users_write(const struct look *look);
 
-int64_t acked_by_all(const struct look *look);
 /* The first returns a metric's description from its table. The second returns the length of a
  * description without its remark in parentheses. */
 const char *metric_words_in(const struct model *model, const struct look *look, const char *name);

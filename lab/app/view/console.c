@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "sim/engine/minmax.h"
 
 #define CONSOLE_TAB_COLUMNS   8
@@ -125,8 +126,8 @@ int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
     ui_fill_panel(canvas, area, STYLE_SURFACE, canvas->large);
     int column = ui_text(canvas, area.row, area.column + 1, end, STYLE_YOU, prompt) + 1;
     text_add_bytes(&TEXT(before), field->text, field->cursor);
-    while (*visible && (ui_width(visible) > end - column - 3 || (*visible & 0xc0) == 0x80))
-        visible++;
+    while (*visible && ui_width(visible) > end - column - 3)
+        visible = utf8_next(visible);
     canvas->cursor_row = area.row;
     canvas->cursor_column = ui_text(canvas, area.row, column, end, STYLE_STRONG, visible);
     return ui_text_ellipsis(canvas, area.row, canvas->cursor_column, end, STYLE_STRONG,

@@ -35,3 +35,17 @@ void markdown_failed(struct model *model, const struct error *error)
     text_add(&message, tr(model->language, "Nothing was saved: ", "저장하지 못했습니다: "));
     error_add(&message, error, model->language);
 }
+
+void markdown_save(struct model *model, const char *stem,
+                   void (*write_page)(FILE *file, const struct model *model))
+{
+    char name[MARKDOWN_NAME_BYTES];
+    struct error error;
+    struct output_file *output = markdown_open(stem, name, &error);
+    if (output)
+        write_page(output->stream, model);
+    if (output && output_file_commit(output, &error))
+        markdown_saved(model, name);
+    else
+        markdown_failed(model, &error);
+}

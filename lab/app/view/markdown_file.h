@@ -16,4 +16,8 @@ struct output_file *markdown_open(const char *stem, char name[MARKDOWN_NAME_BYTE
 void markdown_saved(struct model *model, const char *name);
 void markdown_failed(struct model *model, const struct error *error);
 
+/* Opens a page, writes it and tells the user the result. */
+void markdown_save(struct model *model, const char *stem,
+                   void (*write_page)(FILE *file, const struct model *model));
+
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/input/prompt.h"
+#include "lab/base/words/utf8.h"
 #include "lab/session/shell.h"
 
 /* Returns the first visible character. A long line scrolls so that the cursor stays visible. */
@@ -12,18 +13,14 @@ static const char *prompt_first_visible(const struct canvas *canvas, int column,
                                         const struct field *field, int *cursor)
 {
     char before[FIELD_BYTES];
-    const char *text = field->text, *at = before;
+    const char *at = before;
     int available = canvas->columns - column - 1;
     memcpy(before, field->text, field->cursor);
     before[field->cursor] = 0;
-    while (*at && canvas_width(at) > available) {
-        do {
-            at++;
-            text++;
-        } while (((unsigned char)*at & 0xc0) == 0x80);
-    }
+    while (*at && canvas_width(at) > available)
+        at = utf8_next(at);
     *cursor = column + canvas_width(at);
-    return text;
+    return field->text + (at - before);
 }
 
 static void draw_field(struct canvas *canvas, int row, int column, const struct field *field)
@@ -46,11 +43,8 @@ static void highlight_error_word(const struct model *model, struct canvas *canva
         prompt_first_visible(canvas, column, field, &cursor) != field->text)
         return;
     const char *at = field->text;
-    for (uint32_t remaining = model->wrong - 1; *at && remaining; remaining--) {
-        do {
-            at++;
-        } while (((unsigned char)*at & 0xc0) == 0x80);
-    }
+    for (uint32_t remaining = model->wrong - 1; *at && remaining; remaining--)
+        at = utf8_next(at);
     snprintf(before, sizeof before, "%.*s", (int)(at - field->text), field->text);
     snprintf(word, sizeof word, "%.*s", (int)strcspn(at, " ="), at);
     canvas_write(canvas, row, column + canvas_width(before), 0, STYLE_BAD | STYLE_BOLD, word);

@@ -13,14 +13,14 @@
 #include "lab/base/paste/message_headers.h"
 #include "lab/base/paste/outline.h"
 #include "lab/base/paste/questions.h"
+#include "lab/base/words/utf8.h"
 #include "sim/engine/hash.h"
 
 bool chat_copy_bounded(char *to, size_t size, const char *from, size_t bytes)
 {
     bool fits = bytes < size;
     if (!fits)
-        for (bytes = size - 1; bytes && ((unsigned char)from[bytes] & 0xc0) == 0x80;)
-            bytes--;
+        bytes = utf8_character_start(from, size - 1);
     memcpy(to, from, bytes);
     to[bytes] = 0;
     return fits;

@@ -46,16 +46,6 @@ struct phrase {
     char text[CHAT_TEXT_BYTES];
 };
 
-static bool is_digit(char byte)
-{
-    return byte >= '0' && byte <= '9';
-}
-
-static bool is_letter(char byte)
-{
-    return byte >= 'a' && byte <= 'z';
-}
-
 static bool starts_with(const char *text, const char *prefix)
 {
     return strncmp(text, prefix, strlen(prefix)) == 0;
@@ -69,7 +59,7 @@ static struct phrase normalize(const char *message, char comma)
     for (const char *at = message; *at && used + (3 * SYLLABLE_BYTES) < sizeof phrase.text;) {
         ucs4_t code_point = 0;
         size_t bytes = (size_t)u8_mbtouc(&code_point, (const uint8_t *)at, strlen(at));
-        bool in_number = at > message && is_digit(at[-1]) && is_digit(at[1]);
+        bool in_number = at > message && ascii_is_digit(at[-1]) && ascii_is_digit(at[1]);
         if (code_point >= CIRCLED_ONE && code_point < CIRCLED_ONE + 9) {
             phrase.text[used++] = ' ';
             phrase.text[used++] = (char)('1' + code_point - CIRCLED_ONE);
@@ -79,7 +69,7 @@ static struct phrase normalize(const char *message, char comma)
         } else if (at > message && starts_with(at, "번째")) { /* "첫번째" is two words. */
             bytes = strlen("번째");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "%s번째",
-                                     is_digit(at[-1]) || at[-1] == ' ' ? "" : " ");
+                                     ascii_is_digit(at[-1]) || at[-1] == ' ' ? "" : " ");
         } else if (code_point >= 0xac00 && code_point <= 0xd7a3) {
             memcpy(phrase.text + used, at, bytes);
             used += bytes;
@@ -221,12 +211,12 @@ static size_t match_at(const char *text, const char *at, const char *needle)
         if (*end != *needle)
             return 0;
     }
-    if (!matched || (is_letter(*at) && is_letter(before)) ||
-        (is_digit(*at) && (is_digit(before) || before == '.')))
+    if (!matched || (ascii_is_lower(*at) && ascii_is_lower(before)) ||
+        (ascii_is_digit(*at) && (ascii_is_digit(before) || before == '.')))
         return 0;
-    end += is_letter(end[-1]) ? inflection_bytes(end) : 0;
-    if ((is_letter(end[-1]) && is_letter(*end)) ||
-        (is_digit(end[-1]) && (is_digit(*end) || *end == '.')))
+    end += ascii_is_lower(end[-1]) ? inflection_bytes(end) : 0;
+    if ((ascii_is_lower(end[-1]) && ascii_is_lower(*end)) ||
+        (ascii_is_digit(end[-1]) && (ascii_is_digit(*end) || *end == '.')))
         return 0;
     /* A single syllable occurs inside many words, so it must stand alone. */
     if (matched == SYLLABLE_BYTES && (*at & 0x80)) {
@@ -256,11 +246,11 @@ static bool to_stem(char *word)
     size_t bytes = strlen(word);
     if (is_filler(word) || is_negation(word))
         return false;
-    if (is_digit(word[0])) {
+    if (ascii_is_digit(word[0])) {
         word[strspn(word, "0123456789.")] = 0;
         return word[1] != 0;
     }
-    size_t min_bytes = is_letter(word[0]) ? 2 : 2 * SYLLABLE_BYTES;
+    size_t min_bytes = ascii_is_lower(word[0]) ? 2 : 2 * SYLLABLE_BYTES;
     if (is_listed(word + (bytes < SYLLABLE_BYTES ? bytes : SYLLABLE_BYTES), "이 을 은 이나 ",
                   false))
         min_bytes = strcmp(word, "같은") == 0 ? min_bytes : SYLLABLE_BYTES;
@@ -356,7 +346,7 @@ static void match_labels(struct reading *matcher, bool letters)
     struct phrase word;
     for (const char *cursor = matcher->rest.text; next_word(&cursor, &word);) {
         for (size_t i = 1; word.text[i]; i++) {
-            if (is_digit(word.text[i]) && (word.text[i - 1] & 0x80)) {
+            if (ascii_is_digit(word.text[i]) && (word.text[i - 1] & 0x80)) {
                 cursor -= strlen(word.text + i);
                 word.text[i] = 0;
                 break;

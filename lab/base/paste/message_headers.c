@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/engine/ascii.h"
+
 #define DIGITS     "0123456789"
 #define NAME_WORDS 3
 
@@ -36,18 +38,13 @@ static const char *const sender_markers[] = {"From ", "시작 ", "발신자 ", N
 static const char *const recipient_markers[] = {" to ",  " 수신자 ", " 님이 ", "님이 ",
                                                 "에서 ", " 대상 ",   NULL};
 
-static bool is_letter(char c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
 /* Returns the length of the first of `words` that matches at `at`, or 0 if none does. */
 static size_t match_header_word(const char *at, const char *const *words)
 {
     for (; *words; words++) {
         size_t bytes = strlen(*words);
         if (strncasecmp(at, *words, bytes) == 0 &&
-            !(is_letter(at[bytes - 1]) && is_letter(at[bytes])))
+            !(ascii_is_letter(at[bytes - 1]) && ascii_is_letter(at[bytes])))
             return bytes;
     }
     return 0;
@@ -128,7 +125,7 @@ bool may_be_author_name(const char *from, const char *end)
             return false;
     }
     return end - from > 1 && end - from < CHAT_NAME_BYTES && words <= NAME_WORDS &&
-           (is_letter(*from) || (unsigned char)*from >= 0x80);
+           (ascii_is_letter(*from) || (unsigned char)*from >= 0x80);
 }
 
 static struct message_header header_with_name(struct message_header header, const char *name,

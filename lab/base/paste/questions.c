@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "lab/base/paste/message_headers.h"
+#include "lab/base/words/utf8.h"
 #include "sim/engine/ascii.h"
 #include "sim/engine/text.h"
 
@@ -236,9 +237,7 @@ static void end_at_last_sentence(char text[CHAT_TEXT_BYTES])
         text[end - 1] = 0;
         return;
     }
-    end = strnlen(text, CHAT_TEXT_BYTES - sizeof ELLIPSIS);
-    while (end && ((unsigned char)text[end] & 0xc0) == 0x80)
-        end--;
+    end = utf8_character_start(text, strnlen(text, CHAT_TEXT_BYTES - sizeof ELLIPSIS));
     memcpy(text + end, ELLIPSIS, sizeof ELLIPSIS);
 }
 

@@ -21,15 +21,6 @@ static bool read_optional_label(struct experiment_loader *loader, struct words *
            loader_read_label(loader, label);
 }
 
-static bool read_when_filter_options(struct experiment_loader *loader,
-                                     struct experiment_filter *filter)
-{
-    for (const char *filter_text; (filter_text = loader_accept_option(loader, "when"));)
-        if (!loader_parse_when_filter(loader, filter_text, filter))
-            return false;
-    return true;
-}
-
 bool loader_read_request(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
@@ -42,7 +33,7 @@ bool loader_read_request(struct experiment_loader *loader)
         !read_optional_label(loader, &request.label))
         return false;
     request.is_retry = request.side == 1 && loader_accept_flag(loader, "retry");
-    if (!read_when_filter_options(loader, &request.when))
+    if (!loader_read_when_options(loader, &request.when))
         return false;
     experiment->requests[experiment->request_count++] = request;
     return loader_expect_end_of_line(loader);
@@ -58,7 +49,7 @@ bool loader_read_invariant(struct experiment_loader *loader)
     if (!loader_check_list_capacity(loader, experiment->invariant_count, RACE_INVARIANTS,
                                     "invariant") ||
         !read_optional_label(loader, &invariant.label) ||
-        !read_when_filter_options(loader, &invariant.when) || !loader_read_word(loader, &metric))
+        !loader_read_when_options(loader, &invariant.when) || !loader_read_word(loader, &metric))
         return false;
     command_tail(&condition, &loader->command, loader->word - 1);
     language_join(&TEXT(text), &condition);

@@ -43,14 +43,3 @@ const struct faq_entry *faq_find_default(const struct faq *faq, const char *owne
     }
     return NULL;
 }
-
-const struct faq_entry *faq_find_by_table(const struct faq *faq, const char *experiment,
-                                          const char *table)
-{
-    for (uint32_t i = 0; *experiment && i < faq->count; i++) {
-        const struct faq_entry *entry = &faq->entries[i];
-        if (strcmp(entry->table_experiment, experiment) == 0 && strcmp(entry->table, table) == 0)
-            return entry;
-    }
-    return NULL;
-}

@@ -59,7 +59,5 @@ bool faq_has_run(const struct faq_entry *entry);
 const struct faq_entry *faq_find(const struct faq *faq, const char *owner, const char *id);
 /* `run` is an act or a tour, or NULL for any. */
 const struct faq_entry *faq_find_default(const struct faq *faq, const char *owner, const char *run);
-const struct faq_entry *faq_find_by_table(const struct faq *faq, const char *experiment,
-                                          const char *table);
 
 #endif

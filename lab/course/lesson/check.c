@@ -1,6 +1,7 @@
 /* `outage check` of a lesson: the order of its rules, and how a failure reads. */
 #include "lab/course/lesson/check.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "lab/session/language/pasted.h"
 
 #include <stdlib.h>
@@ -58,14 +59,7 @@ static void spot_find(const struct spot *spot, uint32_t *line, uint32_t *column)
     if (*column)
         return;
     *column = 1;
-    for (const char *c = begin; c < found; c++) {
-        if (*c == '\n') {
-            ++*line;
-            *column = 1;
-        } else if (((unsigned char)*c & 0xC0) != 0x80) {
-            ++*column;
-        }
-    }
+    utf8_advance_position(begin, found, line, column);
 }
 
 /* --- failures --------------------------------------------------------------------------------- */

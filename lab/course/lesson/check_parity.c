@@ -1,6 +1,7 @@
 /* Checks that both languages say the same, and that nothing that a lesson needs is missing. */
 #include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
+#include "lab/session/language/commands.h"
 
 #include <string.h>
 
@@ -11,18 +12,7 @@ static const char *const kinds[] = {"paragraph", "item", "code", "command", "pre
 /* A command's remark is its name on the panel: in each language its own. */
 static bool same_command(const char *a, const char *b)
 {
-    struct command commands[2];
-    struct error error;
-    char words[2][COMMAND_BYTES];
-    const char *lines[2] = {a, b};
-    for (unsigned i = 0; i < 2; i++) {
-        struct text text = TEXT_CLEARED(words[i]);
-        if (language_split(&commands[i], lines[i], 0, &error))
-            language_join(&text, &commands[i]);
-        else
-            text_add(&text, lines[i]);
-    }
-    return strcmp(words[0], words[1]) == 0;
+    return strcmp(a, b) == 0 || lab_same_line(a, b);
 }
 
 /* What is the same to the letter: a command, and what a price counts.  Words are each language's

@@ -130,15 +130,7 @@ static void ending_write_summary(FILE *file, const struct model *model)
 
 void ending_save_summary(struct model *model)
 {
-    char stem[MARKDOWN_NAME_BYTES / 2] = "", name[MARKDOWN_NAME_BYTES];
-    struct error error;
+    char stem[MARKDOWN_NAME_BYTES / 2] = "";
     content_short_name(design_of(model)->brief->folder, &TEXT(stem));
-
-    struct output_file *output = markdown_open(stem, name, &error);
-    if (output)
-        ending_write_summary(output->stream, model);
-    if (output && output_file_commit(output, &error))
-        markdown_saved(model, name);
-    else
-        markdown_failed(model, &error);
+    markdown_save(model, stem, ending_write_summary);
 }

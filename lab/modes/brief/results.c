@@ -11,11 +11,11 @@
 #define RESULTS_FAILED_COLUMNS   60
 #define RESULTS_GAP              2
 
-/* The goals of one test. A column of figures has a width of 0 if it is not shown. */
+/* The goals of one test. The previous run's column has a width of 0 if it is not shown. */
 struct goal_table {
     const struct brief_test *test, *previous;
     bool has_figures;
-    int figure_columns, previous_columns;
+    int previous_columns;
 };
 
 static const char *results_name_previous(enum language language)
@@ -39,8 +39,6 @@ static struct goal_table results_make_table(const struct model *model)
     table.previous = brief_report_find_same(attempt->previous, table.test);
     table.has_figures = attempt->is_revealed && table.test->done;
 
-    if (table.has_figures)
-        table.figure_columns = results_measure_figures(table.test, language);
     if (table.previous)
         table.previous_columns = ui_max(results_measure_figures(table.previous, language),
                                         ui_width(results_name_previous(language)) + RESULTS_GAP);

@@ -194,14 +194,5 @@ static void write_all_takeaways(FILE *file, const struct model *model)
 
 void takeaways_save_markdown(struct model *model)
 {
-    char name[MARKDOWN_NAME_BYTES];
-    struct error error;
-    struct output_file *output = markdown_open("outage-takeaways", name, &error);
-    if (output)
-        write_all_takeaways(output->stream, model);
-
-    if (output && output_file_commit(output, &error))
-        markdown_saved(model, name);
-    else
-        markdown_failed(model, &error);
+    markdown_save(model, "outage-takeaways", write_all_takeaways);
 }

@@ -52,23 +52,16 @@ static void go_back(struct model *model)
 
 /* --- Search ----------------------------------------------------------------------------------- */
 
-static bool contains(const char *text, const char *word)
-{
-    for (; *text; text++)
-        if (strncasecmp(text, word, strlen(word)) == 0)
-            return true;
-    return false;
-}
-
 /* The start of a label is the best match, then the rest of a label, and then a note or a
  * setting's identifier. */
 static bool select_match(struct model *model, const char *word, int pass)
 {
     const struct menu *menu = menu_of(model);
     for (uint32_t i = 0; i < menu->count; i++)
-        if (pass == 0   ? strncasecmp(menu->rows[i].label, word, strlen(word)) == 0
-            : pass == 1 ? contains(menu->rows[i].label, word)
-                        : contains(menu->rows[i].note, word) || contains(menu->rows[i].key, word)) {
+        if (pass == 0 ? strncasecmp(menu->rows[i].label, word, strlen(word)) == 0
+            : pass == 1
+                ? strcasestr(menu->rows[i].label, word) != NULL
+                : strcasestr(menu->rows[i].note, word) || strcasestr(menu->rows[i].key, word)) {
             select_row(model, i);
             return true;
         }

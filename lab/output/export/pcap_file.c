@@ -6,7 +6,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
@@ -26,11 +25,13 @@ void pcap_file_open(struct pcap_file *pcap, struct output_file *output, const ch
                     bool goes_back)
 {
     bool live = !output->own && !goes_back;
-    *pcap = (struct pcap_file){
-        .output = output, .path = path, .live = live, .base = live ? output->stream : tmpfile()};
-    pcap->failed = !pcap->base;
+    *pcap = (struct pcap_file){.output = output,
+                               .path = path,
+                               .live = live,
+                               .files.base = live ? output->stream : tmpfile()};
+    pcap->files.failed = !pcap->files.base;
     if (live)
-        header_put(pcap->base);
+        header_put(pcap->files.base);
 }
 
 /* All packets that were ever sent in the world. */
@@ -40,18 +41,6 @@ static uint64_t packets_of(const struct world *world)
     for (uint32_t i = 1; i < world->links.count; i++)
         packets += way_at(world, i)->packets;
     return packets;
-}
-
-static FILE *part_of(struct pcap_file *pcap, int variant, const struct world *world)
-{
-    if (variant < 0)
-        return pcap->base;
-    if (!pcap->variants[variant]) {
-        pcap->variants[variant] = tmpfile();
-        pcap->before[variant] = packets_of(world) - 1;
-        pcap->failed = pcap->failed || !pcap->variants[variant];
-    }
-    return pcap->variants[variant];
 }
 
 /* --- who speaks TLS --------------------------------------------------------------------------- */
@@ -141,7 +130,11 @@ void pcap_file_segment(struct pcap_file *pcap, int variant, struct world *world,
 {
     static uint8_t packet[PCAP_PACKET_MOST], payload[PCAP_PACKET_MOST];
     uint8_t record[PCAP_RECORD_BYTES];
-    FILE *file = segment->packet ? part_of(pcap, variant, world) : NULL; /* when it is sent */
+    if (!segment->packet) /* A packet is recorded when it is sent. */
+        return;
+    FILE *file = variant < 0 ? pcap->files.base : pcap->files.variants[variant];
+    if (!file) /* Counting the packets takes a pass over all links. */
+        file = variant_files_get(&pcap->files, variant, packets_of(world));
     if (!file)
         return;
     payload_fill(pcap, world, payload, segment);
@@ -153,56 +146,26 @@ void pcap_file_segment(struct pcap_file *pcap, int variant, struct world *world,
 
 /* --- going back, and the end ------------------------------------------------------------------ */
 
-/* Keeps the first packets. */
-static void cut_after(FILE *file, uint64_t packets)
+static bool skip_packet(FILE *file)
 {
     uint8_t record[PCAP_RECORD_BYTES];
-    rewind(file);
-    for (; packets > 0 && fread(record, 1, sizeof record, file) == sizeof record; packets--)
-        if (fseek(file, (long)pcap_record_kept(record), SEEK_CUR) != 0)
-            return;
-    long end = ftell(file);
-    if (end < 0 || fflush(file) != 0 || ftruncate(fileno(file), end) != 0)
-        return;
-    fseek(file, end, SEEK_SET);
+    return fread(record, 1, sizeof record, file) == sizeof record &&
+           fseek(file, (long)pcap_record_kept(record), SEEK_CUR) == 0;
 }
 
 void pcap_file_rewound(struct pcap_file *pcap, int variant, const struct world *world)
 {
-    FILE *file = variant < 0 ? pcap->base : pcap->variants[variant];
-    uint64_t before = variant < 0 ? 0 : pcap->before[variant], packets = packets_of(world);
-    if (file)
-        cut_after(file, packets > before ? packets - before : 0);
-}
-
-void pcap_file_closed(struct pcap_file *pcap, int variant)
-{
-    if (pcap->variants[variant])
-        fclose(pcap->variants[variant]);
-    for (int i = variant; i + 1 < VARIANTS_MAX; i++) {
-        pcap->variants[i] = pcap->variants[i + 1];
-        pcap->before[i] = pcap->before[i + 1];
-    }
-    pcap->variants[VARIANTS_MAX - 1] = NULL;
-}
-
-static void append(FILE *to, FILE *from)
-{
-    static char bytes[65536];
-    size_t got;
-    rewind(from);
-    while ((got = fread(bytes, 1, sizeof bytes, from)) > 0)
-        fwrite(bytes, 1, got, to);
+    variant_files_cut(&pcap->files, variant, packets_of(world), skip_packet);
 }
 
 static void parts_put(const struct pcap_file *pcap, FILE *to, FILE *own)
 {
     if (!pcap->live) {
         header_put(to);
-        append(to, pcap->base);
+        variant_file_copy(to, pcap->files.base);
     }
     if (own)
-        append(to, own);
+        variant_file_copy(to, own);
 }
 
 /* out.pcap of the variant lossy is out-lossy.pcap. */
@@ -220,44 +183,32 @@ static bool variant_write(const struct pcap_file *pcap, const char *variant, FIL
     return output_file_commit(output, error);
 }
 
-static bool is_whole(const struct pcap_file *pcap)
-{
-    bool whole = !pcap->failed && !ferror(pcap->base);
-    for (uint32_t i = 0; i < VARIANTS_MAX; i++)
-        whole = whole && (!pcap->variants[i] || !ferror(pcap->variants[i]));
-    return whole;
-}
-
 static bool files_write(struct pcap_file *pcap, struct session *session, const char *input,
                         struct error *error)
 {
     bool good = true;
     if (session_variant(session, 0)->name[0] == 0) {
-        parts_put(pcap, pcap->output->stream, pcap->variants[0]);
+        parts_put(pcap, pcap->output->stream, pcap->files.variants[0]);
         return output_file_commit(pcap->output, error);
     }
     output_file_discard(pcap->output);
     for (uint32_t i = 0; i < session_variants(session) && good; i++)
-        good =
-            variant_write(pcap, session_variant(session, i)->name, pcap->variants[i], input, error);
+        good = variant_write(pcap, session_variant(session, i)->name, pcap->files.variants[i],
+                             input, error);
     return good;
 }
 
 bool pcap_file_close(struct pcap_file *pcap, struct session *session, const char *input,
                      struct error *error)
 {
-    bool good = is_whole(pcap);
+    bool good = variant_files_are_whole(&pcap->files) && !ferror(pcap->files.base);
     if (good) {
         good = files_write(pcap, session, input, error);
     } else {
         error_set(error, ERROR_NOT_WRITTEN, 0, strerror(errno ? errno : EIO));
         output_file_discard(pcap->output);
     }
-    for (uint32_t i = 0; i < VARIANTS_MAX; i++)
-        if (pcap->variants[i])
-            fclose(pcap->variants[i]);
-    if (pcap->base && !pcap->live)
-        fclose(pcap->base);
+    variant_files_close(&pcap->files, pcap->live ? pcap->files.base : NULL);
     free(pcap->secret);
     *pcap = (struct pcap_file){0};
     return good;

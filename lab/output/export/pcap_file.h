@@ -7,11 +7,9 @@
 #ifndef LAB_OUTPUT_EXPORT_PCAP_FILE_H
 #define LAB_OUTPUT_EXPORT_PCAP_FILE_H
 
-#include <stdio.h>
-
 #include "lab/output/export/pcap.h"
 #include "lab/base/files/output_file.h"
-#include "lab/session/session.h"
+#include "lab/output/export/variant_files.h"
 
 #define PCAP_RECENT 1024
 
@@ -27,16 +25,12 @@ struct pcap_recent {
 struct pcap_file {
     struct output_file *output;
     const char *path;
-    bool live;  /* into a pipe, as packets are sent */
-    FILE *base; /* the only world, or what came before the fork: temporary, or live the output
-                   itself; NULL: closed */
-    FILE *variants[VARIANTS_MAX];
-    uint64_t before[VARIANTS_MAX]; /* packets of the world when its own part begins */
+    bool live; /* into a pipe, as packets are sent */
+    struct variant_files files;
     struct pcap_recent recent[PCAP_RECENT];
     uint32_t recent_at;
     handle *secret; /* a set: connections that speak TLS */
     uint32_t secret_count, secret_limit;
-    bool failed;
 };
 
 /* `goes_back`: packets may have to be cut.  The output, of that path, is the capture's from now on.
@@ -46,7 +40,6 @@ void pcap_file_open(struct pcap_file *pcap, struct output_file *output, const ch
 void pcap_file_segment(struct pcap_file *pcap, int variant, struct world *world,
                        const struct wire_segment *segment);
 void pcap_file_rewound(struct pcap_file *pcap, int variant, const struct world *world);
-void pcap_file_closed(struct pcap_file *pcap, int variant); /* those behind it move up */
 /* Writes FILE, of variants FILE with -NAME before its ending, never over `input`; false with the
  * error when it could not. */
 bool pcap_file_close(struct pcap_file *pcap, struct session *session, const char *input,

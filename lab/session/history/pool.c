@@ -281,12 +281,6 @@ static struct checkpoint *checkpoint_new(struct history_pool *pool, const struct
     return checkpoint;
 }
 
-/* The upper half of what grows by doubling, and what was given back: a fifth of a large world. */
-static bool is_zeros(const unsigned char *bytes, uint64_t count)
-{
-    return bytes[0] == 0 && memcmp(bytes, bytes + 1, count - 1) == 0;
-}
-
 /* Holds the blocks of `like` that the world did not change; how many are missing. */
 static uint64_t blocks_share(struct history_pool *pool, struct checkpoint *checkpoint,
                              const struct world *world, const struct checkpoint *like)
@@ -303,7 +297,7 @@ static uint64_t blocks_share(struct history_pool *pool, struct checkpoint *check
             const unsigned char *now = read_block(world, checkpoint, s, b, buffer);
             struct block *block = b < had ? like->blocks[like->first[s] + b] : NULL;
             if (!block || length_of(like, s, b) != bytes || memcmp(block->bytes, now, bytes) != 0)
-                block = is_zeros(now, bytes) ? pool->zeros : NULL;
+                block = memory_is_zero(now, bytes) ? pool->zeros : NULL;
             checkpoint->blocks[checkpoint->first[s] + b] = block;
             if (block)
                 block->refs++;

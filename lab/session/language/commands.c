@@ -51,7 +51,7 @@ bool lab_same_line(const char *a, const char *b)
     for (int i = 0; i < 2; i++) {
         if (!language_split(&commands[i], lines[i], 0, &error))
             return false;
-        language_join(&TEXT(joined[i]), &commands[i]);
+        language_join(&TEXT_CLEARED(joined[i]), &commands[i]);
     }
     return strcmp(joined[0], joined[1]) == 0;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"
@@ -243,9 +244,7 @@ static bool expand_line(struct text *to, const struct script_fields *fields, con
             char expression[sizeof error->arguments[0]] = "";
             text_add_bytes(&TEXT(expression), at, (size_t)((close ? close + 1 : end) - at));
             error_set(error, ERROR_FIELD_EXPRESSION, 0, expression);
-            error->column = 1;
-            for (const char *before = line; before < at; before++)
-                error->column += (*before & 0xC0) != 0x80;
+            error->column = 1 + utf8_count(line, (size_t)(at - line));
             return false;
         }
         quantity_append_exact(to, quantity);

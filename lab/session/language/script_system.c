@@ -9,6 +9,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/text_file.h"
+#include "sim/engine/command_append.h"
 
 #define MAX_OVERRIDES      96
 #define SYSTEM_OWNER_BYTES (2 * NAME_BYTES) /* A link has the names of two hosts. */
@@ -211,21 +212,16 @@ static void remove_command_pair(struct command *command, const char *pair)
 static bool apply_system_override(struct command *command, const struct system_override *override,
                                   struct error *error)
 {
-    const size_t bytes = strlen(override->pair) + 1;
     const char *verb = command_word(command, 0), *equals = strchr(override->pair, '=');
     remove_command_pair(command, override->pair);
     if (strcmp(verb, "set") == 0 || (equals && !equals[1] && !override->place.quoted))
         return true;
     if (strcmp(verb, "seed") == 0)
         command->count = 1;
-    if (command->count == COMMAND_WORDS || command->used + bytes > COMMAND_BYTES)
+    struct command_word place = override->place;
+    place.column = (uint16_t)(place.column + strlen(override->owner) + 1);
+    if (!command_append_bytes(command, override->pair, strlen(override->pair), place))
         return language_too_long(error) || place_system_error(error, override->line, 1);
-    command->words[command->count++] = (struct command_word){
-        .start = command->used,
-        .column = (uint16_t)(override->place.column + strlen(override->owner) + 1),
-        .quoted = override->place.quoted};
-    memcpy(command->bytes + command->used, override->pair, bytes);
-    command->used = (uint16_t)(command->used + bytes);
     command->line = override->line;
     return true;
 }

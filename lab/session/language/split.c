@@ -3,9 +3,11 @@
  * error.
  */
 #include "lab/base/errors.h"
+#include "lab/base/words/utf8.h"
 #include "lab/session/language/language.h"
 
 #include <string.h>
+#include <unistr.h>
 
 #include "sim/engine/controls.h"
 
@@ -28,38 +30,14 @@ void language_clean(struct text *text, size_t from)
 
 size_t language_character_bytes(const char *letter)
 {
-    const unsigned char *at = (const unsigned char *)letter;
-    static const struct {
-        unsigned char mask, lead, low, high, bytes; /* low..high: of the second byte */
-        unsigned char from, to;                     /* of the first byte */
-    } rows[] = {
-        {0xE0, 0xC0, 0x80, 0xBF, 2, 0xC2, 0xDF}, {0xF0, 0xE0, 0xA0, 0xBF, 3, 0xE0, 0xE0},
-        {0xF0, 0xE0, 0x80, 0xBF, 3, 0xE1, 0xEC}, {0xF0, 0xE0, 0x80, 0x9F, 3, 0xED, 0xED},
-        {0xF0, 0xE0, 0x80, 0xBF, 3, 0xEE, 0xEF}, {0xF8, 0xF0, 0x90, 0xBF, 4, 0xF0, 0xF0},
-        {0xF8, 0xF0, 0x80, 0xBF, 4, 0xF1, 0xF3}, {0xF8, 0xF0, 0x80, 0x8F, 4, 0xF4, 0xF4},
-    };
-    if (at[0] < 0x80)
-        return at[0] != 0;
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if (at[0] < rows[i].from || at[0] > rows[i].to || at[1] < rows[i].low ||
-            at[1] > rows[i].high)
-            continue;
-        for (size_t b = 2; b < rows[i].bytes; b++)
-            if ((at[b] & 0xC0) != 0x80)
-                return 0;
-        return rows[i].bytes;
-    }
-    return 0;
+    const int bytes = u8_strmbtouc(&(ucs4_t){0}, (const uint8_t *)letter);
+    return bytes > 0 ? (size_t)bytes : 0;
 }
 
 /* How many characters the first `bytes` bytes of a word hold. */
 static uint32_t characters_in(const char *words, size_t bytes)
 {
-    uint32_t count = 0;
-    for (size_t i = 0; i < bytes && words[i]; i++)
-        if (((unsigned char)words[i] & 0xC0) != 0x80)
-            count++;
-    return count;
+    return utf8_count(words, strnlen(words, bytes));
 }
 
 struct reader {

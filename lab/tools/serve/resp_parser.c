@@ -8,8 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
+#include "sim/engine/ascii.h"
 #include "sim/net/redis_string.h"
+#include "sim/redis/split_words.h"
 
 #define LINE_BYTES_MAX        (64u << 10)  /* PROTO_INLINE_MAX_SIZE */
 #define ARGUMENT_BYTES_MAX    (512u << 20) /* proto-max-bulk-len */
@@ -146,72 +147,25 @@ static bool line_too_long(const struct resp_parser *parser)
 
 /* --- Inline commands -------------------------------------------------------------------------- */
 
-static bool is_space(char c)
-{
-    return c == ' ' || (c >= '\t' && c <= '\r');
-}
-
-/* Decodes a backslash escape such as \x41 or \" and advances *at past it. */
-static char decode_inline_escape(const char **at, const char *end)
-{
-    static const char letters[] = "nrtba", decoded[] = "\n\r\t\b\a";
-    const char *c = *at + 1;
-    if (end - c >= 3 && *c == 'x' && hex_digit(c[1]) >= 0 && hex_digit(c[2]) >= 0) {
-        *at = c + 3;
-        return (char)(hex_digit(c[1]) * 16 + hex_digit(c[2]));
-    }
-    const char *letter = *c ? strchr(letters, *c) : NULL;
-    *at = c + 1;
-    return (char)(letter ? decoded[letter - letters] : *c);
-}
-
-/* Reads one argument into `argument` and removes its quotes. Returns false if a quote is not
- * closed properly. A quote may open in the middle of an argument, and the closing quote ends the
- * argument. */
-static bool read_inline_argument(const char **at, const char *end, char *argument, uint32_t *bytes)
-{
-    const char *c = *at;
-    char quote = 0;
-    *bytes = 0;
-    while (c < end || quote) {
-        if (c == end)
-            return false;
-        if (quote && *c == quote) {
-            *at = c + 1;
-            return c + 1 == end || is_space(c[1]);
-        }
-        if (!quote && (*c == ' ' || *c == '\n' || *c == '\r' || *c == '\t'))
-            break;
-        if (!quote && (*c == '"' || *c == '\''))
-            quote = *c++;
-        else if (quote == '"' && *c == '\\' && c + 1 < end)
-            argument[(*bytes)++] = decode_inline_escape(&c, end);
-        else if (quote == '\'' && *c == '\\' && c + 1 < end && c[1] == '\'')
-            argument[(*bytes)++] = '\'', c += 2;
-        else
-            argument[(*bytes)++] = *c++;
-    }
-    *at = c;
-    return true;
-}
-
 static enum resp_parser_result parse_inline_command(struct resp_parser *parser, struct string line)
 {
     const char *nul = memchr(line.at, '\0', line.bytes); /* A NUL also ends the line. */
     const char *at = line.at, *end = nul ? nul : line.at + line.bytes;
     char *argument = malloc(line.bytes + 1);
-    uint32_t bytes;
     bool valid = argument != NULL;
     if (!nul && end > at && end[-1] == '\r')
         end--;
     while (valid) {
-        while (at < end && is_space(*at))
+        while (at < end && ascii_is_space(*at))
             at++;
         if (at == end)
             break;
-        valid = read_inline_argument(&at, end, argument, &bytes);
+        struct text text = {.at = argument, .bytes = line.bytes + 1};
+        const struct redis_word word = redis_word_read(&text, at, end);
+        valid = word.result == REDIS_WORD_VALID;
+        at = word.end;
         if (valid)
-            append_request_argument(parser, (struct string){argument, bytes});
+            append_request_argument(parser, (struct string){argument, (uint32_t)text.used});
     }
     free(argument);
     return valid ? finish_request(parser)

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/utf8.h"
 #include "lab/tools/sweep/sweep.h"
 #include "lab/output/export/svg.h"
 
@@ -69,9 +70,7 @@ static void build_row_names(struct chart *chart)
         if (!text.used)
             text_add(&text, chart_label[CHART_LABEL_ALL][chart->language]);
         while (svg_text_width(buffer, SVG_FONT_SIZE) > MAX_NAME_WIDTH && text.used > 4) {
-            do /* Back up to the start of a UTF-8 character. */
-                text.used--;
-            while (text.used > 4 && ((unsigned char)buffer[text.used] & 0xC0) == 0x80);
+            text.used = utf8_character_start(buffer, text.used - 1);
             strcpy(buffer + text.used, "...");
         }
         chart->names[i] = sweep_copy_string(buffer, strlen(buffer));

@@ -1,5 +1,6 @@
 /* The terminal through ncurses. It keeps its own grid, and adds only the cells that changed. */
 #include "lab/tui/term/screen.h"
+#include "lab/base/words/base64.h"
 #include "lab/tui/term/screen_host.h"
 
 #include <curses.h>
@@ -323,19 +324,12 @@ void screen_lend_mouse(bool lent)
 
 void screen_copy(const char *text)
 {
-    static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     if (!screen.output)
         return;
-    fputs("\033]52;c;", screen.output);
-    for (size_t at = 0, bytes = strlen(text); at < bytes; at += 3) {
-        unsigned three = 0;
-        for (size_t i = 0; i < 3; i++)
-            three = three << 8 | (at + i < bytes ? (unsigned char)text[at + i] : 0u);
-        for (size_t i = 0; i < 4; i++)
-            putc(at + i <= bytes ? base64[three >> (18 - 6 * i) & 63] : '=', screen.output);
-    }
-    fputs("\a", screen.output);
+    char *encoded = base64_encode(text, strlen(text), BASE64_STANDARD);
+    fprintf(screen.output, "\033]52;c;%s\a", encoded);
     fflush(screen.output);
+    free(encoded);
 }
 
 bool screen_has_mouse(void)

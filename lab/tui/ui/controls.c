@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/utf8.h"
+
 static void draw_border_label(struct canvas *canvas, int row, int column, int limit,
                               enum style style, const char *text)
 {
@@ -192,9 +194,7 @@ int ui_digits(struct canvas *canvas, int row, int column, enum style style, cons
 static const char *visible_tail(const char *text, int columns)
 {
     while (*text && ui_width(text) > columns)
-        do
-            text++;
-        while ((*text & 0xc0) == 0x80);
+        text = utf8_next(text);
     return text;
 }
 

@@ -3,6 +3,7 @@
 
 #include "lab/app/view/page.h"
 #include "lab/modes/explore/stepper/stepper.h"
+#include "sim/engine/ascii.h"
 
 #define MARK_COLUMNS    3
 #define RESULT_COLUMNS  6
@@ -25,11 +26,6 @@ struct request_layout {
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-static bool is_uppercase_letter(char letter)
-{
-    return letter >= 'A' && letter <= 'Z';
-}
-
 /* Returns how many bytes of the text go into the next row. It breaks before a keyword that follows
  * an operand if it can, because that is where a clause of SQL starts. */
 static size_t find_code_wrap_position(const char *text, int columns)
@@ -40,8 +36,8 @@ static size_t find_code_wrap_position(const char *text, int columns)
     for (size_t end = max; end > 0; end--) {
         if (text[end] != ' ')
             continue;
-        if (end > max / 3 && (text[end - 1] == ')' || (is_uppercase_letter(text[end + 1]) &&
-                                                       !is_uppercase_letter(text[end - 1]))))
+        if (end > max / 3 && (text[end - 1] == ')' ||
+                              (ascii_is_upper(text[end + 1]) && !ascii_is_upper(text[end - 1]))))
             return end;
         last_space = last_space ? last_space : end;
     }

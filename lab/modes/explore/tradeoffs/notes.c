@@ -250,15 +250,7 @@ static void notes_write_markdown(FILE *file, const struct model *model)
 
 static void notes_save_steps(struct model *model)
 {
-    char name[MARKDOWN_NAME_BYTES];
-    struct error error;
-    struct output_file *output = markdown_open("outage-settings", name, &error);
-    if (output)
-        notes_write_markdown(output->stream, model);
-    if (output && output_file_commit(output, &error))
-        markdown_saved(model, name);
-    else
-        markdown_failed(model, &error);
+    markdown_save(model, "outage-settings", notes_write_markdown);
 }
 
 const struct action tradeoffs_notes_keys[] = {

@@ -131,16 +131,9 @@ static void write_page(FILE *file, const struct model *model)
 
 static void save_page(struct model *model)
 {
-    char stem[SAVED_LESSON_BYTES + 16], name[MARKDOWN_NAME_BYTES];
-    struct error error;
+    char stem[SAVED_LESSON_BYTES + 16];
     snprintf(stem, sizeof stem, "%s-at-work", flow_of(model)->lesson->id);
-    struct output_file *output = markdown_open(stem, name, &error);
-    if (output)
-        write_page(output->stream, model);
-    if (output && output_file_commit(output, &error))
-        markdown_saved(model, name);
-    else
-        markdown_failed(model, &error);
+    markdown_save(model, stem, write_page);
 }
 
 static void open_work(struct model *model, uint64_t which)

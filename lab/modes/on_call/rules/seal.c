@@ -6,6 +6,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/base64.h"
 #include "lab/cli/batch.h"
 #include "sim/engine/hash.h"
 
@@ -14,8 +15,6 @@
 /* A typical world and its texts have a few tens of thousands of bytes. */
 #define MAX_SEAL_BYTES (4u << 20)
 
-static const char base64_alphabet[] =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 static const char magic[] = SEALED;
 static const char *const names[] = {"world.lab", "en.md", "ko.md"};
 
@@ -28,20 +27,10 @@ static char **file_at(struct incident_files *files, unsigned i)
 
 static void seal_write_base64(FILE *file, const char *at, size_t bytes)
 {
-    unsigned column = 0;
-    for (size_t i = 0; i < bytes; i += 3) {
-        uint32_t group = (uint32_t)(unsigned char)at[i] << 16;
-        group |= i + 1 < bytes ? (uint32_t)(unsigned char)at[i + 1] << 8 : 0;
-        group |= i + 2 < bytes ? (uint32_t)(unsigned char)at[i + 2] : 0;
-        fputc(base64_alphabet[group >> 18], file);
-        fputc(base64_alphabet[group >> 12 & 63], file);
-        fputc(i + 1 < bytes ? base64_alphabet[group >> 6 & 63] : '=', file);
-        fputc(i + 2 < bytes ? base64_alphabet[group & 63] : '=', file);
-        column += 4;
-        if (column == COLUMNS || i + 3 >= bytes)
-            fputc('\n', file);
-        column %= COLUMNS;
-    }
+    char *encoded = base64_encode(at, bytes, BASE64_STANDARD);
+    for (size_t i = 0, length = strlen(encoded); i < length; i += COLUMNS)
+        fprintf(file, "%.*s\n", COLUMNS, encoded + i);
+    free(encoded);
 }
 
 void seal_write(FILE *file, const struct incident *incident, const struct incident_files *files)
@@ -70,31 +59,6 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
-
-/* Decodes the base64 text up to `end`. Returns NULL if it contains an invalid character. */
-static char *seal_read_base64(const char *at, const char *end, size_t *bytes)
-{
-    char *packed = malloc((size_t)(end - at) + 1);
-    uint32_t group = 0;
-    unsigned count = 0, padding = 0;
-    *bytes = 0;
-    for (; packed && at < end; at++) {
-        const char *letter = *at ? strchr(base64_alphabet, *at) : NULL;
-        if (*at == '\n' || *at == '\r' || *at == ' ')
-            continue;
-        if ((!letter && *at != '=') || (letter && padding)) {
-            free(packed);
-            return NULL;
-        }
-        padding += !letter;
-        group = group << 6 | (letter ? (uint32_t)(letter - base64_alphabet) : 0);
-        if (++count % 4 != 0)
-            continue;
-        for (unsigned i = 0; i < 3 && i + padding < 3; i++)
-            packed[(*bytes)++] = (char)(group >> (16 - 8 * i) & 255);
-    }
-    return packed;
-}
 
 /* Unpacks three files, each as "NAME BYTES" on a line followed by that many bytes. No data may
  * follow them. */
@@ -131,7 +95,6 @@ static const char *skip_seal_header(const char *at, const char *end)
 const struct error_code *seal_read(const char *text, size_t bytes, struct incident_files *files)
 {
     const char *end = text + bytes, *trailer = NULL;
-    size_t packed_bytes;
     memset(files, 0, sizeof *files);
     if (bytes < strlen(magic) || memcmp(text, magic, strlen(magic)) != 0)
         return ERROR_SEAL_NONE;
@@ -145,11 +108,15 @@ const struct error_code *seal_read(const char *text, size_t bytes, struct incide
     trailer = memmem(at, (size_t)(end - at), "\nend ", 5);
     if (!trailer || end - trailer < 5 + 16)
         return ERROR_SEAL_DAMAGED;
-    char *packed = seal_read_base64(at, trailer, &packed_bytes);
+    char *packed = xmalloc((size_t)(trailer - at) + 1);
+    size_t packed_bytes = base64_decode(packed, &at, trailer, BASE64_STANDARD);
+    while (at < trailer && *at && strchr("= \r\n", *at))
+        at++;
     char digest[17] = "";
     memcpy(digest, trailer + 5, 16);
     bool is_valid =
-        packed && hash_add_bytes(HASH_START, packed, packed_bytes) == strtoull(digest, NULL, 16) &&
+        at == trailer &&
+        hash_add_bytes(HASH_START, packed, packed_bytes) == strtoull(digest, NULL, 16) &&
         unpack_sealed_files(packed, packed_bytes, files);
     free(packed);
     if (!is_valid)

@@ -7,11 +7,6 @@
 #define SYLLABLE_BYTES 3
 #define MIN_STEM       3 /* "tls" and "dns" are not plurals. */
 
-static bool is_latin(char c)
-{
-    return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || (c >= '0' && c <= '9');
-}
-
 /* These lead bytes cover all Hangul syllables. */
 static bool is_hangul(const char *at)
 {
@@ -62,7 +57,7 @@ static int suffix_length(const char *at, const char *suffix)
     for (; suffix[length]; length++)
         if (ascii_lower(at[length]) != suffix[length])
             return -1;
-    return is_latin(at[length]) ? -1 : length;
+    return ascii_is_alnum(at[length]) ? -1 : length;
 }
 
 /* Skips the endings of two words that differ only in number.  `last` ends their common stem. */
@@ -106,16 +101,17 @@ static const char *match_at(const char *text, const char *phrase)
                        (is_hangul(text) && strncmp(text, phrase, SYLLABLE_BYTES) != 0);
         /* "Tries" is far more often a form of "try" than of "trie". */
         if (differs && stem == strlen("trie") && strncmp(phrase - stem, "trie", stem) == 0 &&
-            is_latin(*text))
+            ascii_is_alnum(*text))
             return NULL;
         if (differs && stem > 0 &&
-            ((stem >= MIN_STEM && is_latin(last) && skip_plural(&text, &phrase, last)) ||
+            ((stem >= MIN_STEM && ascii_is_alnum(last) && skip_plural(&text, &phrase, last)) ||
              skip_both_particles(&text, &phrase, stem)))
             stem = 0;
         for (; is_separator(*phrase); phrase++)
             stem = 0;
         if (!*phrase)
-            return (is_latin(last) ? is_latin(*text) : is_hangul(text)) || !last ? NULL : text;
+            return (ascii_is_alnum(last) ? ascii_is_alnum(*text) : is_hangul(text)) || !last ? NULL
+                                                                                             : text;
         while (is_separator(*text))
             text++;
         size_t bytes = is_hangul(phrase) ? SYLLABLE_BYTES : 1;
@@ -140,8 +136,8 @@ unsigned match_count(const char *text, const char *phrase)
         if (is_hangul(at))
             while (is_hangul(at))
                 at += SYLLABLE_BYTES;
-        else if (is_latin(*at++))
-            while (is_latin(*at))
+        else if (ascii_is_alnum(*at++))
+            while (ascii_is_alnum(*at))
                 at++;
 
         /* A possessive ending is no word, or "Tomcat's so" would match "SSO". */

@@ -97,12 +97,12 @@ static void edit_upload_part(struct job *job)
 
     if (upload->contents[upload->sent_bytes] != '\0') {
         command_of(&job->words, "edit", EDIT_SWAP_FILE, line, EDIT_ALL_LINES, NULL);
-        word_append(&job->words, escaped, true);
+        command_append(&job->words, escaped, true);
         job_then(job, edit_upload_part);
     } else {
         command_of(&job->words, "edit", upload->path, "1", EDIT_ALL_LINES, NULL);
-        word_append(&job->words, escaped, true);
-        word_append(&job->words, EDIT_SWAP_FILE, false);
+        command_append(&job->words, escaped, true);
+        command_append(&job->words, EDIT_SWAP_FILE, false);
         upload->contents[0] = '\0'; /* A `> FILE` would take it for the program's output. */
     }
     run_tool(job);
@@ -116,7 +116,7 @@ static void edit_append_part(struct job *job)
     upload->sent_bytes += edit_escape(&TEXT_CLEARED(escaped), rest, strlen(rest));
 
     command_of(&job->words, "edit", upload->path, "end", NULL);
-    word_append(&job->words, escaped, true);
+    command_append(&job->words, escaped, true);
     if (upload->contents[upload->sent_bytes] != '\0')
         job_then(job, edit_append_part);
     run_tool(job);
@@ -131,7 +131,7 @@ void edit_save_long(struct job *job, bool appends)
     }
 
     command_of(&job->words, "edit", job->shell->upload.path, "1", EDIT_ALL_LINES, NULL);
-    word_append(&job->words, "", true);
+    command_append(&job->words, "", true);
     job_then(job, edit_append_part);
     run_tool(job);
 }
@@ -219,7 +219,7 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
     text_add_u64(&TEXT(line), range.first_line);
     text_add_u64(&TEXT(count), range.line_count);
     command_of(&job->words, "edit", upload->path, line, count, NULL);
-    word_append(&job->words, escaped, true);
+    command_append(&job->words, escaped, true);
     run_tool(job);
 }
 
@@ -322,8 +322,8 @@ static void edit_make_backup(struct job *job, const char *name, unsigned option)
     job_then(job, run_sed_in_place);
 
     command_of(&job->words, "cp", "-p", NULL);
-    word_append(&job->words, path, false);
-    word_append(&job->words, backup, false);
+    command_append(&job->words, path, false);
+    command_append(&job->words, backup, false);
     run_file_tool(job);
 }
 
@@ -341,8 +341,8 @@ static bool edit_replace_link(struct job *job, const char *name)
     const struct tree_entry target = file_tree_follow(tree, &link);
     job_then(job, sed_edit_file);
     command_of(&job->words, "install", "-m", "644", NULL);
-    word_append(&job->words, target.path, false);
-    word_append(&job->words, link.path, false);
+    command_append(&job->words, target.path, false);
+    command_append(&job->words, link.path, false);
     run_file_tool(job);
     return true;
 }

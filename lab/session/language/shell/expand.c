@@ -73,7 +73,7 @@ static bool append_braces(struct command *words, const char *word, unsigned dept
         if (*group.close && dots && dots < group.close)
             return append_brace_range(words, &group, dots);
     }
-    return word_append(words, word, false);
+    return command_append(words, word, false);
 }
 
 /* --- Substitutions ---------------------------------------------------------------------------- */
@@ -177,7 +177,7 @@ static bool append_unquoted(struct command *words, const struct job *job, char *
             return false;
     for (unsigned i = 0; i < fields.count; i++) {
         const char *field = command_word(&fields, i);
-        if (*field && !glob_append(words, job, field) && !word_append(words, field, false))
+        if (*field && !glob_append(words, job, field) && !command_append(words, field, false))
             return false;
     }
     return true;
@@ -195,7 +195,7 @@ bool job_expand(struct job *job)
         else if (!append_substituted(&text, job, job_word(job, i)))
             return false;
         if (!text.cut &&
-            (quoted ? word_append(&words, word, true)
+            (quoted ? command_append(&words, word, true)
                     : append_unquoted(&words, job, word, strstr(job_word(job, i), "$(") != NULL)))
             continue;
         job_reject(

@@ -142,11 +142,11 @@ static void run_grep_on_files(struct job *job)
         grep.names_files || grep.lists_files || files.is_recursive || files.paths.count > 1;
     command_of(&job->words, "cat", (const char *)NULL);
     if (grep.reads_files)
-        word_append(&job->words, files.is_recursive ? "--recursive" : "--named", false);
+        command_append(&job->words, files.is_recursive ? "--recursive" : "--named", false);
     if (files.paths.count == 0)
-        word_append(&job->words, ".", false);
+        command_append(&job->words, ".", false);
     for (unsigned i = 0; i < files.paths.count; i++)
-        word_append(&job->words, command_word(&files.paths, i), false);
+        command_append(&job->words, command_word(&files.paths, i), false);
     shell->filters[shell->filter_count++] = grep;
     run_first_filter(job, "grep", shell->filter_count - 1);
 }

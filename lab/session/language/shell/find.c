@@ -59,7 +59,7 @@ static bool find_parse_exec(const struct job *job, unsigned at, struct command *
         strcmp(job_word(job, end), "{}") != 0 || !word_listed(job_word(job, end + 1), "; +"))
         return false;
     for (; at < end; at++)
-        word_append(action, job_word(job, at), false);
+        command_append(action, job_word(job, at), false);
     return true;
 }
 
@@ -148,7 +148,7 @@ static void find_finish(struct job *job, struct find_search *search, struct text
     bool fits = !paths->cut;
     char *state = NULL;
     for (char *path = strtok_r(paths->at, "\n", &state); path; path = strtok_r(NULL, "\n", &state))
-        fits = fits && word_append(&search->action, path, false);
+        fits = fits && command_append(&search->action, path, false);
     job->words = search->action;
     if (fits)
         run_file_tool(job);

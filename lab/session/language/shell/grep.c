@@ -116,7 +116,7 @@ bool grep_parse(const struct job *job, struct shell_filter *grep, struct grep_fi
     struct job shortened = {0};
     for (unsigned i = 0; i < job->words.count; i++)
         if (grep_shorten_option(&TEXT_CLEARED(word), job_word(job, i)))
-            word_append(&shortened.words, word, false);
+            command_append(&shortened.words, word, false);
 
     *grep = (struct shell_filter){.program = FILTER_GREP};
     *files = (struct grep_files){0};
@@ -125,7 +125,7 @@ bool grep_parse(const struct job *job, struct shell_filter *grep, struct grep_fi
         if (has_options && strcmp(job_word(&shortened, i), "--") == 0)
             has_options = false;
         else if (!has_options || job_word(&shortened, i)[0] != '-')
-            word_append(&files->paths, job_word(&shortened, i), false);
+            command_append(&files->paths, job_word(&shortened, i), false);
         else if (!grep_parse_letters(&shortened, &i, grep, &arguments))
             return false;
     }

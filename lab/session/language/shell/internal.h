@@ -3,6 +3,7 @@
 #define LAB_SESSION_LANGUAGE_SHELL_INTERNAL_H
 
 #include "lab/session/language/shell/shell.h"
+#include "sim/engine/command_append.h"
 #include "sim/reachability.h"
 
 /* One invocation of a program, with its arguments and the machine that it runs on. */
@@ -52,7 +53,6 @@ const char *shell_split(struct command *words, const char *line);
 const char *shell_split_at(struct command *words, const char *line, const char *operators);
 enum { WORD_LITERAL = 1, WORD_DOUBLE_QUOTED = 2 }; /* The bits of a split word's `quoted`. */
 /* Returns false if there is no room. */
-bool word_append(struct command *words, const char *word, bool quoted);
 bool word_parse_number(const char *word, uint32_t *number);
 void job_skip(struct job *job, unsigned count);
 /* Returns the value of the option at *at (`-p 1`, `-p1`, `--port 1` or `--port=1`) and advances

@@ -56,7 +56,7 @@ static bool job_add_directory(struct job *job)
 {
     char word[FILE_PATH_BYTES];
     text_printf(&TEXT(word), "--cwd=%s", job_directory(job));
-    return strcmp(job_directory(job), "/root") == 0 || word_append(&job->words, word, false);
+    return strcmp(job_directory(job), "/root") == 0 || command_append(&job->words, word, false);
 }
 
 void job_add_default_path(struct job *job)
@@ -74,7 +74,7 @@ void job_add_default_path(struct job *job)
                             file_tree_has_other_data(job_tree(job)) &&
                             !file_tree_next(job_tree(job), "/root", &(struct tree_entry){0});
     if (!has_path && !shows_data && word_listed(job_word(job, 0), "ls du"))
-        word_append(&job->words, ".", false);
+        command_append(&job->words, ".", false);
     job_add_directory(job);
 }
 
@@ -84,8 +84,8 @@ void run_file_tool(struct job *job)
     text_printf(&TEXT(user), "--as=%s", job->user);
     if (job->user[0] && !word_listed(job->user, "redis nobody"))
         job_print(job, "sudo: unknown user {0}", job->user, NULL);
-    else if (job->machine &&
-             (!job_add_directory(job) || (job->user[0] && !word_append(&job->words, user, false))))
+    else if (job->machine && (!job_add_directory(job) ||
+                              (job->user[0] && !command_append(&job->words, user, false))))
         job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
     else
         run_tool(job);
@@ -171,7 +171,7 @@ static bool glob_expand(struct glob *glob, const char *matched, const char *rest
     if (!*rest)
         return parent.source == TREE_NONE ||
                (path[text.used - 1] == '/' && !tree_entry_is_directory(&parent)) ||
-               word_append(glob->words, path, false);
+               command_append(glob->words, path, false);
     const size_t bytes = strcspn(rest, "/"), used = text.used;
     snprintf(pattern, sizeof pattern, "%.*s", (int)bytes, rest);
     for (struct tree_entry entry = {0}; file_tree_next(glob->tree, parent.path, &entry);
@@ -196,7 +196,7 @@ bool glob_append(struct command *words, const struct job *job, const char *word)
     snprintf(host, sizeof host, "%.*s", (int)glob.host_bytes, word);
     /* A command must not act on only some of the matches, so the line is made too long to run. */
     if (!glob_expand(&glob, host, word + glob.host_bytes))
-        while (word_append(words, "", false))
+        while (command_append(words, "", false))
             continue;
     return words->count > count;
 }

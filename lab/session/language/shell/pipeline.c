@@ -175,7 +175,7 @@ static bool parse_redirection(struct job *job)
         if (!job_expand(job) || !produce_input(job))
             return false;
         command_of(&job->words, "tee", word[1] ? "-a" : NULL, (const char *)NULL);
-        return word_append(&job->words, path, words.words[i + 1].quoted);
+        return command_append(&job->words, path, words.words[i + 1].quoted);
     }
     return true;
 }

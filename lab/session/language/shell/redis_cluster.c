@@ -12,7 +12,7 @@
 
 static void resume_cluster_tool(struct job *job)
 {
-    if (!word_append(&job->words, "--resume", false)) {
+    if (!command_append(&job->words, "--resume", false)) {
         job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
         return;
     }

@@ -448,7 +448,7 @@ static void expand_pkill_pattern(struct job *job, unsigned at)
         return;
     job->words.count--;
     for (const char *list = pids; text_list_next(&list, pid, sizeof pid);)
-        word_append(&job->words, pid, false);
+        command_append(&job->words, pid, false);
 }
 
 void run_kill(struct job *job)

@@ -247,7 +247,7 @@ static void resolve_program_name(struct job *job)
     else
         return;
     for (unsigned i = 1; i < job->words.count; i++)
-        if (!word_append(&words, job_word(job, i), job->words.words[i].quoted))
+        if (!command_append(&words, job_word(job, i), job->words.words[i].quoted))
             return;
     job->words = words;
 }

@@ -103,17 +103,6 @@ const char *shell_split(struct command *words, const char *line)
     return shell_split_at(words, line, "|;&>");
 }
 
-bool word_append(struct command *words, const char *word, bool quoted)
-{
-    size_t bytes = strlen(word) + 1;
-    if (words->count == COMMAND_WORDS || words->used + bytes > COMMAND_BYTES)
-        return false;
-    words->words[words->count++] = (struct command_word){.start = words->used, .quoted = quoted};
-    memcpy(words->bytes + words->used, word, bytes);
-    words->used = (uint16_t)(words->used + bytes);
-    return true;
-}
-
 /* --- Reading arguments ------------------------------------------------------------------------ */
 
 bool word_parse_number(const char *word, uint32_t *number)

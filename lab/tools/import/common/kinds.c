@@ -13,6 +13,7 @@
 #include "lab/session/language/text_file.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/import/common/project.h"
+#include "sim/engine/ascii.h"
 
 #define MAX_IMPORT_LINE_BYTES (1 << 20)
 
@@ -132,18 +133,14 @@ uint32_t import_line_number(const char *text, const char *at)
     return line;
 }
 
-static bool is_letter(char c)
-{
-    return (c | 32) >= 'a' && (c | 32) <= 'z';
-}
-
 static bool contains_any_word(const char *text, const char *words, bool whole_word)
 {
     while (*words) {
         size_t bytes = strcspn(words, "|");
         for (const char *at = text; *at; at++)
             if (strncasecmp(at, words, bytes) == 0 &&
-                (!whole_word || ((at == text || !is_letter(at[-1])) && !is_letter(at[bytes]))))
+                (!whole_word ||
+                 ((at == text || !ascii_is_letter(at[-1])) && !ascii_is_letter(at[bytes]))))
                 return true;
         words += bytes + (words[bytes] != 0);
     }

@@ -13,6 +13,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/import/common/quotes.h"
 #include "lab/tools/import/common/yaml_mistakes.h"
@@ -307,10 +308,7 @@ static bool report_yaml_parser_error(const struct builder *builder, const yaml_p
     /* A reader error has only a byte offset, and no mark. */
     if (parser->error == YAML_READER_ERROR) {
         line = column = 1;
-        for (size_t i = 0; i < parser->problem_offset && text[i]; i++) {
-            line += text[i] == '\n';
-            column = text[i] == '\n' ? 1 : column + (((unsigned char)text[i + 1] & 0xC0) != 0x80);
-        }
+        utf8_advance_position(text, text + strnlen(text, parser->problem_offset), &line, &column);
     }
     error_set(&error, ERROR_YAML, 0, parser->problem ? parser->problem : "");
     return report_yaml_error_at(builder, line, column, &error);

@@ -5,6 +5,7 @@
 #include <unistr.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/utf8.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/pasted.h"
 #include "lab/tools/import/common/kinds.h"
@@ -29,8 +30,7 @@ static bool set_mistake(struct error *error, const struct error_code *id, uint32
     text_printf(&TEXT(name), "U+%04X", (unsigned)code);
     error_set(error, id, 0, name);
     error->line = number;
-    for (error->column = 1; line < at; line++)
-        error->column += ((unsigned char)*line & 0xC0) != 0x80;
+    error->column = 1 + utf8_count(line, (size_t)(at - line));
     return true;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/model/field.h"
+#include "lab/base/words/utf8.h"
 #include "lab/tui/canvas/canvas.h"
 #include "lab/session/guess.h"
 
@@ -25,9 +26,9 @@ static void name_set(struct limit_guess *entry, const char *name, size_t bytes)
 {
     entry->author[0] = 0;
     for (bytes = bytes < sizeof entry->name ? bytes : sizeof entry->name - 1;; bytes--) {
+        bytes = utf8_character_start(name, bytes);
         snprintf(entry->name, sizeof entry->name, "%.*s", (int)bytes, name);
-        if (!bytes || (((unsigned char)name[bytes] & 0xc0) != 0x80 &&
-                       canvas_width(entry->name) <= NAME_COLUMNS))
+        if (!bytes || canvas_width(entry->name) <= NAME_COLUMNS)
             return;
     }
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/app/building/panel.h"
 #include "lab/app/clock/drive.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/tools/serve/screen/screen.h"
@@ -183,17 +184,6 @@ void serving_after_command(struct model *model, const char *line)
 
 /* --- Suggested actions ------------------------------------------------------------------------ */
 
-static void row_add(const struct model *model, struct panel_row *rows, unsigned *count,
-                    const char *verb, const char *name)
-{
-    const char *label = word_verb(model->language, verb);
-    if (*count == PANEL_MAX || !verb_find(verb))
-        return;
-    struct panel_row *row = &rows[(*count)++];
-    snprintf(row->words, sizeof row->words, "%s", label ? label : verb);
-    snprintf(row->line, sizeof row->line, "%s %s", verb, name);
-}
-
 static void add_rerun_row(struct panel_row *rows, unsigned *count, const char *label,
                           const char *redis, const char *change)
 {
@@ -222,12 +212,13 @@ unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MA
     if (!machine)
         return 0;
     if (!machine->up) {
-        row_add(model, rows, &count,
-                look_is_booting(&model->look, machine) ? "power-cut" : "power-on", machine->name);
+        panel_add_row(model, rows, &count,
+                      look_is_booting(&model->look, machine) ? "power-cut" : "power-on",
+                      machine->name);
     } else if (!redis->up) {
-        row_add(model, rows, &count, "start", redis->name);
+        panel_add_row(model, rows, &count, "start", redis->name);
     } else if (redis->paused) {
-        row_add(model, rows, &count, "resume", redis->name);
+        panel_add_row(model, rows, &count, "resume", redis->name);
     } else if (serving_can_rerun(model)) {
         if (!parameter_get(model_world(model), redis->id, STORE_APPENDONLY))
             add_rerun_row(rows, &count, tr(model->language, "Rerun with AOF", "AOF로 재실행"),
@@ -237,11 +228,12 @@ unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MA
                          "AOF + appendfsync always로 재실행"),
                       redis->name, "appendonly=yes appendfsync=always");
     } else {
-        row_add(model, rows, &count, "kill", redis->name);
-        row_add(model, rows, &count, "power-cut", machine->name);
-        row_add(model, rows, &count, "pause", redis->name);
+        panel_add_row(model, rows, &count, "kill", redis->name);
+        panel_add_row(model, rows, &count, "power-cut", machine->name);
+        panel_add_row(model, rows, &count, "pause", redis->name);
         const struct machine_state *state = component_state(model_world(model), machine->id);
-        row_add(model, rows, &count, state->disk_filled ? "free-disk" : "fill-disk", machine->name);
+        panel_add_row(model, rows, &count, state->disk_filled ? "free-disk" : "fill-disk",
+                      machine->name);
     }
     return count;
 }

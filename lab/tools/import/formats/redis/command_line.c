@@ -9,9 +9,12 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
+#include "lab/base/words/utf8.h"
 #include "lab/session/language/text_file.h"
+#include "lab/tools/import/common/shell_words.h"
 #include "lab/tools/import/formats/redis/conf.h"
+#include "sim/engine/command_append.h"
+#include "sim/engine/minmax.h"
 
 /* Returns whether the base name of the path is one of `names`. */
 static bool is_program(const char *word, const char *const *names)
@@ -57,88 +60,20 @@ char *command_line_join(char **words, size_t *bytes)
 
 /* --- Shell words ------------------------------------------------------------------------------ */
 
-struct scan {
-    const char *at;
-    uint32_t line, column;
-    char *to; /* The output position for the current word. */
-};
-
-static void step(struct scan *scan)
-{
-    bool is_newline = *scan->at++ == '\n';
-    scan->line += is_newline;
-    if (is_newline)
-        scan->column = 1;
-    else if (((unsigned char)*scan->at & 0xC0) != 0x80)
-        scan->column++;
-}
-
-static void copy_scanned_byte(struct scan *scan)
-{
-    *scan->to++ = *scan->at;
-    step(scan);
-}
-
-static void read_shell_quoted(struct scan *scan)
-{
-    char quote = *scan->at;
-    step(scan);
-    while (*scan->at && *scan->at != quote) {
-        if (quote == '"' && *scan->at == '\\' && strchr("\"\\$`", scan->at[1]) && scan->at[1])
-            step(scan);
-        copy_scanned_byte(scan);
-    }
-    if (*scan->at)
-        step(scan);
-}
-
-/* Returns the length of the whitespace character at `at`, or 0 if there is none. */
-static size_t blank_bytes(const char *at)
-{
-    return *at == ' ' || *at == '\t' || *at == '\r' ? 1 : pasted_space_bytes(at);
-}
-
-/* Skips whitespace and line continuations. */
-static void blanks_skip(struct scan *scan)
-{
-    for (;;) {
-        size_t continuation_bytes = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
-        bool is_continuation = continuation_bytes > 0 && scan->at[continuation_bytes] == '\n';
-        size_t blank = is_continuation ? continuation_bytes + 1 : blank_bytes(scan->at);
-        if (blank == 0)
-            return;
-        for (size_t i = 0; i < blank; i++)
-            step(scan);
-    }
-}
-
-static void read_shell_word(struct scan *scan)
-{
-    while (*scan->at && !strchr("\n;&|<>", *scan->at) && blank_bytes(scan->at) == 0) {
-        if (*scan->at == '"' || *scan->at == '\'') {
-            read_shell_quoted(scan);
-            continue;
-        }
-        if (*scan->at == '\\' && scan->at[1])
-            step(scan);
-        copy_scanned_byte(scan);
-    }
-    *scan->to++ = 0;
-}
-
 struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint32_t *count)
 {
     struct flag *flags = NULL;
-    struct scan scan = {.at = text, .line = line, .column = column};
     *count = 0;
-    for (blanks_skip(&scan); *scan.at && !strchr("\n;&|<>#", *scan.at); blanks_skip(&scan)) {
-        char *word = xmalloc(strlen(scan.at) + 1);
+    for (const char *at = text;;) {
+        at = shell_skip_blanks(at, SHELL_SOURCE_COMMAND_LINE);
+        if (strchr("\n;&|<>#", *at))
+            return flags;
+        utf8_advance_position(text, at, &line, &column);
+        text = at;
         flags = xrealloc(flags, (*count + 1) * sizeof *flags);
-        flags[(*count)++] = (struct flag){word, scan.line, scan.column};
-        scan.to = word;
-        read_shell_word(&scan);
+        flags[(*count)++] =
+            (struct flag){shell_word_read(&at, SHELL_SOURCE_COMMAND_LINE), line, column};
     }
-    return flags;
 }
 
 void flags_free(struct flag *flags, uint32_t count)
@@ -152,17 +87,12 @@ void flags_free(struct flag *flags, uint32_t count)
 
 static void append_word(struct command *line, const char *word, const struct flag *flag)
 {
-    size_t bytes = strlen(word) + 1;
-    if (line->count == COMMAND_WORDS || line->used + bytes > COMMAND_BYTES)
+    const uint16_t start = line->used, column = (uint16_t)min_u32(flag->column, UINT16_MAX);
+    if (!command_append_bytes(line, word, strlen(word), (struct command_word){.column = column}))
         return;
-    uint32_t column = flag->column < UINT16_MAX ? flag->column : UINT16_MAX;
-    line->words[line->count++] =
-        (struct command_word){.start = line->used, .column = (uint16_t)column};
-    memcpy(line->bytes + line->used, word, bytes);
-    for (char *at = line->bytes + line->used; *at; at++)
+    for (char *at = line->bytes + start; *at; at++)
         if ((unsigned char)*at < ' ')
             *at = ' ';
-    line->used = (uint16_t)(line->used + bytes);
 }
 
 /* Starts a configuration line from a word such as "--port" or "--port 7000". Returns true if the
@@ -236,7 +166,8 @@ static const char *find_program(const struct import *import, uint32_t *number)
         char word[256];
         const char *program = skip_command_prefix(line);
         size_t used = 0;
-        while (program[used] && program[used] != '\n' && blank_bytes(program + used) == 0)
+        while (program[used] && program[used] != '\n' &&
+               shell_separator_bytes(program + used, SHELL_SOURCE_COMMAND_LINE) == 0)
             used++;
         snprintf(word, sizeof word, "%.*s", (int)(used < sizeof word ? used : 0), program);
         if (command_line_is(word))

@@ -6,11 +6,14 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/tools/import/common/line_reader.h"
+#include "sim/engine/ascii.h"
+#include "sim/redis/split_words.h"
 
 static bool is_blank(char c)
 {
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == '\v' || c == '\f' || c == '\0';
+    return ascii_is_space(c) || c == '\0';
 }
 
 /* A # behind a value is a value. */
@@ -19,75 +22,29 @@ static bool is_comment(const struct line_reader *reader)
     return reader->command->count == 0 && *reader->at == '#';
 }
 
-static int hex_digit(char c)
-{
-    static const char digits[] = "0123456789abcdef";
-    const char *found = memchr(digits, c >= 'A' && c <= 'F' ? c - 'A' + 'a' : c, 16);
-    return found ? (int)(found - digits) : -1;
-}
-
-/* The character after a backslash between double quotes. */
-static void escape_take(struct line_reader *reader)
-{
-    int high = hex_digit(line_peek(reader, 2)), low = hex_digit(line_peek(reader, 3));
-    if (line_peek(reader, 1) == 'x' && high >= 0 && low >= 0) {
-        int byte = high * 16 + low;
-        line_put(reader, byte < 0x80 ? (char)byte : '?');
-        line_step(reader, 1);
-        line_step(reader, 1);
-    } else {
-        line_put(reader, strchr("nrtba", line_peek(reader, 1)) ? '\n' : line_peek(reader, 1));
-    }
-    line_step(reader, 1);
-    line_step(reader, 1);
-}
-
-/* From the opening quote to behind the closing one; false when there is none. */
-static bool quoted_take(struct line_reader *reader, char quote)
-{
-    line_step(reader, 1);
-    while (reader->at < reader->end && *reader->at != quote) {
-        if (quote == '"' && *reader->at == '\\' && reader->end - reader->at > 1) {
-            escape_take(reader);
-            continue;
-        }
-        if (quote == '\'' && *reader->at == '\\' && line_peek(reader, 1) == '\'')
-            line_step(reader, 1);
-        line_put(reader, *reader->at);
-        line_step(reader, 1);
-    }
-    if (reader->at >= reader->end)
-        return false;
-    line_step(reader, 1);
-    return true;
-}
-
 static bool word_take(struct line_reader *reader, struct error *error)
 {
-    while (reader->at < reader->end && !is_blank(*reader->at)) {
-        char quote = *reader->at;
-        uint32_t column = reader->column;
-        if (quote != '"' && quote != '\'') {
-            line_put(reader, quote);
-            line_step(reader, 1);
-            continue;
-        }
-        reader->command->words[reader->command->count].quoted = 1;
-        if (!quoted_take(reader, quote))
-            return quote == '"' ? line_set_error(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
-                                : line_set_error(error, ERROR_MISSING_WORD, column, "'", "'...'");
-        if (reader->at < reader->end && !is_blank(*reader->at))
-            return line_set_error(error, ERROR_EXTRA_WORD, reader->column, "\"...\"",
-                                  "NAME \"VALUE\"");
+    char bytes[COMMAND_BYTES + 1];
+    struct text text = TEXT(bytes);
+    const struct redis_word word = redis_word_read(&text, reader->at, reader->end);
+    if (word.result == REDIS_WORD_OPEN_QUOTE) {
+        line_step(reader, (unsigned)(word.quote - reader->at));
+        if (*word.quote == '"')
+            return line_set_error(error, ERROR_OPEN_QUOTE, reader->column, NULL, NULL);
+        return line_set_error(error, ERROR_MISSING_WORD, reader->column, "'", "'...'");
     }
-    return true;
-}
 
-static void lower(char *words)
-{
-    for (; *words; words++)
-        if (*words >= 'A' && *words <= 'Z')
-            *words = (char)(*words - 'A' + 'a');
+    line_step(reader, (unsigned)(word.end - reader->at));
+    if (word.result == REDIS_WORD_TEXT_AFTER_QUOTE)
+        return line_set_error(error, ERROR_EXTRA_WORD, reader->column, "\"...\"", "NAME \"VALUE\"");
+
+    /* An escape can produce any byte, but a world's text must be UTF-8. */
+    for (size_t i = 0; word.quote && i < text.used; i += strlen(bytes + i) + 1)
+        make_printable(bytes + i);
+    for (size_t i = 0; i < text.used; i++)
+        line_put(reader, bytes[i]);
+    reader->command->words[reader->command->count].quoted = word.quote != NULL;
+    return true;
 }
 
 bool conf_words(struct command *command, const char *line, size_t bytes, uint32_t line_number,
@@ -101,7 +58,7 @@ bool conf_split(struct command *command, const char *line, size_t bytes, uint32_
                 struct error *error)
 {
     bool whole = conf_words(command, line, bytes, line_number, error);
-    if (command->count > 0)
-        lower(command->bytes + command->words[0].start);
+    for (char *at = command->bytes; command->count > 0 && *at; at++)
+        *at = ascii_lower(*at);
     return whole;
 }

@@ -7,6 +7,8 @@
 
 #include "lab/tools/import/formats/redis/conf.h"
 #include "lab/tools/import/formats/redis/settings.h"
+#include "sim/engine/command_append.h"
+#include "sim/engine/minmax.h"
 #include "sim/redis/real_names.h"
 
 #define DETECTION_PAIRS 8u /* The number of pairs that format detection examines. */
@@ -28,17 +30,10 @@ static void line_skip(struct reader *reader)
 
 static void word_add(struct reader *reader, const char *at, size_t bytes, const char *from)
 {
-    struct command *words = &reader->pair;
-    size_t column = (size_t)(from - reader->line) + 1;
-    if (words->count == COMMAND_WORDS || words->used + bytes + 1 > COMMAND_BYTES)
-        return;
-    words->line = reader->line_number;
-    words->words[words->count++] =
-        (struct command_word){.start = words->used,
-                              .quoted = 1,
-                              .column = (uint16_t)(column < UINT16_MAX ? column : UINT16_MAX)};
-    memcpy(words->bytes + words->used, at, bytes);
-    words->used = (uint16_t)(words->used + bytes + 1);
+    const uint16_t column = (uint16_t)min_u64((size_t)(from - reader->line) + 1, UINT16_MAX);
+    if (command_append_bytes(&reader->pair, at, bytes,
+                             (struct command_word){.quoted = 1, .column = column}))
+        reader->pair.line = reader->line_number;
 }
 
 /* Reads the next quoted string, with the escapes of redis-cli. */

@@ -7,6 +7,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/utf8.h"
 #include "lab/cli/batch.h"
 #include "lab/tools/import/formats/redis/conf.h"
 #include "lab/tools/import/common/line_reader.h"
@@ -100,10 +101,7 @@ static bool is_replica_directive(const struct command *command, const struct ent
 
 char *setting_copy_text(const char *text)
 {
-    size_t bytes = strlen(text);
-    if (bytes > MAX_COPIED_WORD_BYTES)
-        for (bytes = MAX_COPIED_WORD_BYTES; ((unsigned char)text[bytes] & 0xC0) == 0x80;)
-            bytes--; /* Do not split a UTF-8 character. */
+    size_t bytes = utf8_character_start(text, strnlen(text, MAX_COPIED_WORD_BYTES));
     char *copy = xstrndup(text, bytes);
     for (char *at = copy; *at; at++)
         if ((unsigned char)*at < ' ' || *at == 0x7F)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/tools/import/common/shell_words.h"
 #include "sim/engine/ascii.h"
 
 static bool cursor_accept(struct shell_cursor *cursor, const char *text)
@@ -17,59 +18,22 @@ static bool cursor_accept(struct shell_cursor *cursor, const char *text)
 
 static void cursor_skip_blanks(struct shell_cursor *cursor)
 {
-    do
-        cursor->at += strspn(cursor->at, " \t\r");
-    while (cursor_accept(cursor, "\\\n"));
+    cursor->at = shell_skip_blanks(cursor->at, SHELL_SOURCE_SCRIPT);
     if (*cursor->at == '#')
         cursor->at += strcspn(cursor->at, "\n");
 }
 
-/* Returns the length of the command substitution at `at`, or 0. */
-static size_t substitution_bytes(const char *at)
-{
-    if (*at == '`' && strchr(at + 1, '`'))
-        return strcspn(at + 1, "`") + 2;
-    if (strncmp(at, "$(", 2) != 0)
-        return 0;
-    size_t bytes = 2;
-    for (int depth = 1; at[bytes] && depth > 0; bytes++)
-        depth += (at[bytes] == '(') - (at[bytes] == ')');
-    return bytes;
-}
-
-/* A command substitution becomes the placeholder `$_`, because its output is unknown. */
 static char *cursor_read_word(struct shell_cursor *cursor)
 {
     cursor_skip_blanks(cursor);
-    const char *at = cursor->at;
-    char *word = xmalloc(strlen(at) + 1), *to = word, quote = 0;
-    while (*at && (quote || !strchr(" \t\r\n;&|<>()", *at))) {
-        if (*at == quote) {
-            quote = 0;
-            at++;
-        } else if (!quote && strchr("\"'", *at)) {
-            quote = *at++;
-        } else if (quote != '\'' && substitution_bytes(at) > 0) {
-            at += substitution_bytes(at);
-            to = stpcpy(to, "$_");
-        } else if (quote != '\'' && *at == '\\' && at[1] && (!quote || strchr("\"\\$`\n", at[1]))) {
-            if (at[1] != '\n')
-                *to++ = at[1];
-            at += 2;
-        } else {
-            *to++ = *at++;
-        }
-    }
-    *to = 0;
-    cursor->at = at;
-    return xrealloc(word, strlen(word) + 1);
+    return shell_word_read(&cursor->at, SHELL_SOURCE_SCRIPT);
 }
 
 static char *substitutions_mask(char *text)
 {
     char *to = text;
     for (const char *at = text; *at;) {
-        const size_t bytes = substitution_bytes(at);
+        const size_t bytes = shell_substitution_bytes(at);
         if (bytes == 0) {
             *to++ = *at++;
             continue;

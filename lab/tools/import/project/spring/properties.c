@@ -9,6 +9,7 @@
 #include "lab/tools/import/common/quotes.h"
 #include "lab/tools/import/common/yaml.h"
 #include "sim/engine/ascii.h"
+#include "sim/server/app/properties.h"
 
 #define NAME_MAX_BYTES 256
 #define NESTING_MAX    32U
@@ -161,40 +162,18 @@ static void yaml_load(struct properties *properties, struct import *import, cons
     free(copy);
 }
 
-/* Joins the lines that end with a backslash, and drops the backslash of `\:` and `\=`. */
-static void logical_line_read(const char **at, uint32_t *line, struct text *out)
-{
-    const char *from = *at + strspn(*at, " \t");
-    bool is_comment = *from == '#' || *from == '!';
-    for (; *from && *from != '\n'; from++) {
-        size_t ending = from[0] == '\\' && from[1] == '\r' ? 2 : 1;
-        if (*from == '\\' && from[ending] == '\n' && !is_comment) {
-            ++*line;
-            from += ending + strspn(from + ending + 1, " \t");
-        } else if (*from == '\\' && from[1] && !is_comment) {
-            text_add_char(out, *++from);
-        } else if (*from != '\r') {
-            text_add_char(out, *from);
-        }
-    }
-    *at = from + (*from != 0);
-}
-
 static void lines_load(struct properties *properties, const char *profile,
                        struct source_line source, const char *text, enum property_rank rank)
 {
+    char name[NAME_MAX_BYTES], value[PROPERTY_VALUE_BYTES];
+    struct properties_reader reader = {.at = text, .line = source.line};
+    struct properties_entry entry = {.name = TEXT(name), .value = TEXT(value)};
     properties_begin(properties, profile, rank);
-    for (uint32_t line = source.line; *text; source.line = ++line) {
-        char line_text[NAME_MAX_BYTES + PROPERTY_VALUE_BYTES];
-        logical_line_read(&text, &line, &TEXT_CLEARED(line_text));
-        if (strcmp(line_text, "#---") == 0 || strcmp(line_text, "!---") == 0)
+    while (properties_read_next(&reader, &entry)) {
+        if (entry.is_separator)
             properties_begin(properties, profile, rank);
-        if (!line_text[0] || line_text[0] == '#' || line_text[0] == '!')
-            continue;
-        char *end = line_text + strcspn(line_text, "=: \t"), *value = end + strspn(end, " \t");
-        value += *value == '=' || *value == ':';
-        *end = 0;
-        properties_add(properties, line_text, value, source);
+        else
+            properties_add(properties, name, value, (struct source_line){source.file, entry.line});
     }
 }
 

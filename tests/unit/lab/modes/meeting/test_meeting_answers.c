@@ -137,6 +137,15 @@ static size_t count_answer_bytes(const struct faq_entry *entry)
     return strlen(entry->conclusion.in[LANGUAGE_EN]) + strlen(entry->fix.in[LANGUAGE_EN]);
 }
 
+static bool is_first_with_table(const struct faq *faq, const struct faq_entry *entry)
+{
+    for (const struct faq_entry *earlier = faq->entries; earlier < entry; earlier++)
+        if (strcmp(earlier->table_experiment, entry->table_experiment) == 0 &&
+            strcmp(earlier->table, entry->table) == 0)
+            return false;
+    return entry->table_experiment[0] != 0;
+}
+
 static void every_table_opens_and_the_longest_answers_fit(void **state)
 {
     (void)state;
@@ -154,7 +163,7 @@ static void every_table_opens_and_the_longest_answers_fit(void **state)
         assert_ptr_equal(agenda_find_entry(&lab->model, &meeting_of(&lab->model)->plan, 0, 0),
                          entry);
         planner_clear(&lab->model);
-        if (has_table && entry == faq_find_by_table(faq, entry->table_experiment, entry->table))
+        if (has_table && is_first_with_table(faq, entry))
             assert_answer_opens(lab, entry, &conclusion_screen);
         if (!longest[has_table] ||
             count_answer_bytes(entry) > count_answer_bytes(longest[has_table]))

@@ -2,6 +2,7 @@
  * A redis.conf becomes a world: what is taken, what is left out and why, what is refused and where.
  */
 /* Tier: first, import, smoke. */
+#include "lab/tools/import/formats/redis/command_line.h"
 #include "lab/tools/import/formats/redis/conf.h"
 #include "sim/engine/random.h"
 #include "tests/unit/fixtures/import_fixture.h"
@@ -293,6 +294,27 @@ static void any_bytes_become_words_within_their_room(void **unused)
     assert_true(wrong > 1000 && words > 1000);
 }
 
+static void words_follow_redis_and_the_shell(void **unused)
+{
+    (void)unused;
+    static const char line[] = "DIR a\"\\x41\\xEA\\xB0\\x80\\xFF\\\"\" 'b\\n\\''";
+    struct command command;
+    assert_true(conf_split(&command, line, strlen(line), 1, &(struct error){0}));
+    assert_int_equal(command.count, 3);
+    assert_string_equal(command_word(&command, 0), "dir");
+    assert_string_equal(command_word(&command, 1), "aA가?\"");
+    assert_string_equal(command_word(&command, 2), "b\\n'");
+
+    uint32_t count;
+    struct flag *flags = flags_split("가 --sa\\\nve '' $(x) # comment", 5, 3, &count);
+    assert_int_equal(count, 4);
+    assert_string_equal(flags[1].text, "--save");
+    assert_true(flags[1].line == 5 && flags[1].column == 5);
+    assert_true(flags[2].line == 6 && flags[2].column == 4);
+    assert_string_equal(flags[3].text, "$(x)");
+    flags_free(flags, count);
+}
+
 static int folder_make(void **unused)
 {
     (void)unused;
@@ -324,6 +346,7 @@ int main(void)
         cmocka_unit_test(usage_is_status_2),
         cmocka_unit_test(a_long_line_of_another_kind_is_left_out),
         cmocka_unit_test(any_bytes_become_words_within_their_room),
+        cmocka_unit_test(words_follow_redis_and_the_shell),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }
