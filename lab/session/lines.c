@@ -270,6 +270,20 @@ bool session_rewind_from(struct session *session, uint64_t time_ns, enum source 
     return true;
 }
 
+void session_restore_mark_place(struct session *session, const struct mark_place *mark,
+                                enum source source)
+{
+    rewound(session, mark->time_ns, source == SOURCE_TYPED, mark);
+    if (source == SOURCE_FILE)
+        return;
+    session->cursor = mark->cursor;
+    session->file_run = mark->running;
+    session->batch_count = mark->batches;
+    if (mark->expectations < session->expectation_count)
+        session->expectation_count = mark->expectations;
+    snapshot_after_move(session);
+}
+
 bool session_rewind_mark(struct session *session, const char *name, enum source source)
 {
     struct mark_place mark = {0};
@@ -280,15 +294,7 @@ bool session_rewind_mark(struct session *session, const char *name, enum source 
     for (uint32_t i = 0; i < session->variant_count; i++)
         if (!history_rewind_mark(session->variants[i].history, session->variants[i].world, name))
             return false;
-    rewound(session, mark.time_ns, source == SOURCE_TYPED, &mark);
-    if (source == SOURCE_FILE)
-        return true;
-    session->cursor = mark.cursor;
-    session->file_run = mark.running;
-    session->batch_count = mark.batches;
-    if (mark.expectations < session->expectation_count)
-        session->expectation_count = mark.expectations;
-    snapshot_after_move(session);
+    session_restore_mark_place(session, &mark, source);
     return true;
 }
 

@@ -323,6 +323,10 @@ bool until_never_held(struct session *session, struct running *running); /* fail
 /* --- clock.c: moving it ----------------------------------------------------------------------- */
 bool clock_advance(struct session *session, uint64_t until_ns, uint64_t budget);
 bool clock_settle(struct session *session);
+struct mark_place session_get_mark_place(const struct session *session); /* It has no name. */
+/* Call this after the worlds have returned to the mark. */
+void session_restore_mark_place(struct session *session, const struct mark_place *mark,
+                                enum source source);
 bool session_rewind_mark(struct session *session, const char *name, enum source source);
 bool session_rewind_from(struct session *session, uint64_t time_ns, enum source source);
 uint64_t session_total_events(const struct session *session);

@@ -196,6 +196,19 @@ static struct mark_place *mark_place(struct session *session, const char *name)
     return NULL;
 }
 
+struct mark_place session_get_mark_place(const struct session *session)
+{
+    struct mark_place mark = {.cursor = session->cursor,
+                              .batches = session->batch_count,
+                              .expectations = session->expectation_count,
+                              .time_ns = session_now(session),
+                              .running = session->file_run,
+                              .typed = session->typed_count};
+    while (mark.actions < session->action_count && session->actions[mark.actions].done)
+        mark.actions++;
+    return mark;
+}
+
 static void mark_remember(struct session *session, const char *name)
 {
     struct mark_place *mark = mark_place(session, name);
@@ -204,14 +217,7 @@ static void mark_remember(struct session *session, const char *name)
                                     sizeof *session->marks);
         mark = &session->marks[session->mark_count++];
     }
-    *mark = (struct mark_place){.cursor = session->cursor,
-                                .batches = session->batch_count,
-                                .expectations = session->expectation_count,
-                                .time_ns = session_now(session),
-                                .running = session->file_run,
-                                .typed = session->typed_count};
-    while (mark->actions < session->action_count && session->actions[mark->actions].done)
-        mark->actions++;
+    *mark = session_get_mark_place(session);
     strcpy(mark->name, name);
 }
 

@@ -66,11 +66,12 @@ int main(void)
     for (uint32_t i = 0; i < incident_count; i++) {
         struct incident *incident = incident_open(folders[i].path, LANGUAGE_EN, &TEXT(message));
         struct oncall *oncall = NULL;
-        if (incident == NULL || !(oncall = oncall_open(incident, &options, &(struct error){0})))
+        if (incident == NULL ||
+            !(oncall = drill_console(drill_open_incident(incident, &options, &(struct error){0}))))
             return 1;
-        oncall_advance_until_ready(oncall);
+        drill_advance_until_ready(drill_of(oncall));
         slowest_s = larger(slowest_s, measure_world(incident->id, oncall_world(oncall)));
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
     content_paths_free(folders, incident_count);
 

@@ -29,4 +29,14 @@ const struct drill_type drill_types[DRILL_TYPES] = {
             .link_note = {{"Everyone who opens this link gets the same incident.",
                            "이 링크를 열면 모두 같은 장애를 겪습니다."}},
         },
+    /* It has its own file format and its own list, and no topic offers it. */
+    [DRILL_TYPE_ADVANCED] =
+        {
+            .id = DRILL_TYPE_ADVANCED,
+            .group = DRILL_GROUP_INCIDENTS,
+            .hides_cause = true,
+            .name = {{"incident", "장애"}},
+            .link_note = {{"Everyone who opens this link gets the same incident.",
+                           "이 링크를 열면 모두 같은 장애를 겪습니다."}},
+        },
 };

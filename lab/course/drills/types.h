@@ -1,5 +1,5 @@
 /*
- * A drill is either guided or an incident. This table says how the two are listed and offered.
+ * A drill is guided, an incident or an advanced incident. This table says how each is offered.
  *
  * Code asks a table for the property that it means, and never compares types. The rules, the screen
  * and `--plain` each have a further table, which `id` indexes.
@@ -9,7 +9,7 @@
 
 #include "lab/base/words/words.h"
 
-enum drill_type_id { DRILL_TYPE_GUIDED, DRILL_TYPE_INCIDENT, DRILL_TYPES };
+enum drill_type_id { DRILL_TYPE_GUIDED, DRILL_TYPE_INCIDENT, DRILL_TYPE_ADVANCED, DRILL_TYPES };
 
 /* The groups of the On call list, in its order. */
 enum drill_group {

@@ -47,7 +47,7 @@ int on_call_play_plain(const char *name, uint64_t seed, enum language language)
     }
 
     const struct oncall_options options = {.language = language, .seed = seed};
-    struct oncall *oncall = oncall_open(incident, &options, &error);
+    struct oncall *oncall = drill_console(drill_open_incident(incident, &options, &error));
     if (!oncall) {
         batch_error(name, NULL, &error, language);
         return STATUS_WRONG;
@@ -55,7 +55,7 @@ int on_call_play_plain(const char *name, uint64_t seed, enum language language)
 
     const struct plain_player player = {language, progress_open(NULL, wall_ms()), wall_ms};
     int status = plain_on_call_run(oncall, &player);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
     progress_close(player.progress);
     return batch_flush(status, language);
 }

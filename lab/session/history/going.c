@@ -147,8 +147,7 @@ static bool at_tip(const struct history *history, const struct world *world)
            tip->actions == history->done && tip->inputs == history->heard;
 }
 
-/* The world becomes what it was at the place; from where it stands when that is nearer. */
-static void go_to(struct history *history, struct world *world, struct place to)
+void history_go_to(struct history *history, struct world *world, struct place to)
 {
     struct outside *outside = world->outside;
     struct place here = place_here(history, world);
@@ -188,7 +187,7 @@ bool history_rewind(struct history *history, struct world *world, uint64_t time_
 {
     if (time_ns > history->tip.time_ns || time_ns < history_start(history))
         return false;
-    go_to(history, world, place_at(history, time_ns));
+    history_go_to(history, world, place_at(history, time_ns));
     return true;
 }
 
@@ -197,7 +196,7 @@ bool history_rewind_mark(struct history *history, struct world *world, const cha
     for (uint32_t i = 0; i < history->mark_count; i++) {
         if (strcmp(history->marks[i].name, name) != 0)
             continue;
-        go_to(history, world, history->marks[i].place);
+        history_go_to(history, world, history->marks[i].place);
         return true;
     }
     return false;
@@ -300,7 +299,7 @@ void history_leave(struct history *history, const struct world *world)
 
 void history_enter(struct history *history, struct world *world)
 {
-    go_to(history, world, history->left);
+    history_go_to(history, world, history->left);
 }
 
 void history_stay(struct history *history)

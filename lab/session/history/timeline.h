@@ -60,4 +60,7 @@ static inline struct place place_here(const struct history *history, const struc
 /* A larger array for one item more; NULL when memory is short. */
 void *timeline_grow(void *array, uint32_t count, uint32_t *limit, size_t item_bytes);
 
+/* The world becomes what it was at the place, starting from its present state if that is nearer. */
+void history_go_to(struct history *history, struct world *world, struct place to);
+
 #endif

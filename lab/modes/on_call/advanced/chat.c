@@ -2,6 +2,7 @@
  * Handles a group's pasted chat at the on-call prompt and in the retrospective, and finds the
  * group's members.
  */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/on_call.h"
 
 #include <stdio.h>
@@ -60,8 +61,9 @@ static enum oncall_line classify_call_chat_line(const struct oncall *oncall,
                                                 const struct chat_entry *message)
 {
     bool is_prompting = oncall_prompt_state(oncall) > ONCALL_PROMPT_PREDICTION;
-    return oncall_classify_line(
-        oncall, message->name[0] || !is_prompting ? message->name : "somebody", message->text);
+    return drill_chat_classify(drill_of(oncall),
+                               message->name[0] || !is_prompting ? message->name : "somebody",
+                               message->text);
 }
 
 static bool parse_call_chat_line(const struct model *model, struct chat_entry *message)
@@ -92,9 +94,9 @@ static void apply_call_chat(struct model *model, const struct chat_entry *messag
     struct oncall *oncall = on_call_of(model)->oncall;
     uint32_t queued = 0;
     while (queued < count &&
-           oncall_chat_enqueue(oncall, messages[queued].name, messages[queued].value))
+           drill_chat_enqueue(drill_of(oncall), messages[queued].name, messages[queued].value))
         queued++;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     on_call_sync_screen(model);
     if (queued < count)
         model_tell(model,
@@ -129,7 +131,7 @@ static bool parse_retro_chat_line(const struct model *model, struct chat_entry *
                    ? set_chat_line_preview(message, message->value, true)
                    : set_chat_line_preview(
                          message, tr(model->language, "no number", "숫자가 없습니다"), false);
-    enum oncall_line kind = oncall_classify_line(call->oncall, "somebody", message->text);
+    enum oncall_line kind = drill_chat_classify(drill_of(call->oncall), "somebody", message->text);
     if (kind == ONCALL_LINE_PREDICTION || kind == ONCALL_LINE_COMMAND)
         return set_chat_line_preview(
             message, tr(model->language, "the incident has ended", "장애 대응이 끝났습니다"),

@@ -2,6 +2,7 @@
  * Lists the words that may come next in a command, so that an incident can be handled by mouse
  * alone.
  */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/draw.h"
 
 #include <string.h>
@@ -69,7 +70,7 @@ void choices_collect(struct choices *choices, const struct model *model)
         oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND ||
         field->cursor != field->used || field->text[0] == '#' || (!space && !call->first_choice))
         return;
-    oncall_complete(call->oncall, field->text, add_candidate, choices);
+    drill_complete(drill_of(call->oncall), field->text, add_candidate, choices);
     bool after_set = word_listed("SET", field->text) && strcmp(choices->last_word, "SET") != 0;
     if (!choices->count && (strchr(choices->last_word, '=') || after_set))
         add_value_tokens(choices, word_listed("CONFIG", field->text));

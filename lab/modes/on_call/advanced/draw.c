@@ -1,4 +1,5 @@
 /* Describes an incident for the screen that it shares with the drills (console_page.h). */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/draw.h"
 
 #include "lab/modes/on_call/console/incident_picture.h"
@@ -190,7 +191,7 @@ static int call_draw_picture_and_roles(const struct model *model, struct canvas 
 static void call_list_completions(const struct model *model, const char *line,
                                   language_candidate *candidate, void *user)
 {
-    oncall_complete(on_call_of(model)->oncall, line, candidate, user);
+    drill_complete(drill_of(on_call_of(model)->oncall), line, candidate, user);
 }
 
 static const char *call_get_enter_label(const struct model *model)
@@ -258,7 +259,7 @@ void view_console(const struct model *model, struct canvas *canvas)
 
     page.scroll = &call->scroll;
     page.complete = call_list_completions;
-    page.is_busy = oncall_busy(call->oncall) || call_is_fast_forwarding(call);
+    page.is_busy = drill_busy(drill_of(call->oncall)) || call_is_fast_forwarding(call);
     page.shows_incomplete_command = true;
     page.is_reading = call_is_reading(call->oncall);
     page.add_links = links_add;

@@ -1,4 +1,5 @@
 /* Opens an on-call incident, advances its clock, and shows the screen for each of its stages. */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/on_call.h"
 
 #include <stdio.h>
@@ -99,8 +100,8 @@ static void close_all(struct model *model)
         /* The roles rotate after a finished incident. */
         call->group.rotations += call->stage == ONCALL_RETROSPECTIVE;
     }
-    oncall_close(call->oncall);
-    oncall_close(call->preview);
+    drill_close(drill_of(call->oncall));
+    drill_close(drill_of(call->preview));
     free(call->incidents);
     *call = (struct on_call){.cursor = call->cursor,
                              .group = call->group,
@@ -126,8 +127,8 @@ bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed
     }
     model_close_session(model);
     release_system_snapshot(on_call_of(model));
-    oncall_close(on_call_of(model)->oncall);
-    on_call_of(model)->oncall = oncall_open(incident, &options, &error);
+    drill_close(drill_of(on_call_of(model)->oncall));
+    on_call_of(model)->oncall = drill_console(drill_open_incident(incident, &options, &error));
     if (!on_call_of(model)->oncall) {
         text_clear(&text);
         error_add(&text, &error, model->language);
@@ -150,7 +151,7 @@ void on_call_retry(struct model *model, int64_t predicted_failures)
     model->asking = FIELD_NONE;
     call->is_predicting = call->responses_simulated = false;
     call->transcript_count = 0;
-    oncall_replay(call->oncall, predicted_failures, &error);
+    drill_retry(drill_of(call->oncall), predicted_failures, &error);
     on_call_sync_screen(model);
 }
 
@@ -238,7 +239,7 @@ static struct session *on_call_get_editor_session(const struct model *model)
 static void on_call_submit_to_editor(struct model *model, const char *line)
 {
     struct on_call *call = on_call_of(model);
-    if (!oncall_submit_line(call->oncall, line))
+    if (!drill_submit_line(drill_of(call->oncall), line))
         text_add(&TEXT_CLEARED(call->typeahead), line);
 
     const struct oncall_entry last =
@@ -256,7 +257,7 @@ void on_call_sync_screen(struct model *model)
     struct on_call *call = on_call_of(model);
     if (!call->oncall)
         return;
-    oncall_chat_run_queued(call->oncall);
+    drill_chat_run(drill_of(call->oncall));
     sync_stage(model);
     file_editor_sync(model, &on_call_editor_console);
     if (call->oncall && call->stage != ONCALL_RETROSPECTIVE)
@@ -294,14 +295,14 @@ static void preview_work(struct model *model)
     if (call->preview_number != call->cursor + 1) {
         struct incident *incident =
             oncall_find(on_call_get_selected(model)->id, model->language, &TEXT(reason));
-        oncall_close(call->preview);
+        drill_close(drill_of(call->preview));
         call->preview =
-            incident ? oncall_open(incident, &(struct oncall_options){.language = model->language},
-                                   &error)
+            incident ? drill_console(drill_open_incident(
+                           incident, &(struct oncall_options){.language = model->language}, &error))
                      : NULL;
         call->preview_number = call->cursor + 1;
     } else {
-        oncall_advance(call->preview, 0, SLICE_EVENTS);
+        drill_advance(drill_of(call->preview), 0);
     }
     model->redraw = model->redraw || !wants_preview(model);
 }
@@ -312,7 +313,8 @@ static bool on_call_is_advancing(const struct on_call *call)
     const bool has_next_line =
         call->typeahead[0] || (oncall_chat_queued_count(call->oncall) &&
                                oncall_prompt_state(call->oncall) != ONCALL_PROMPT_PREDICTION);
-    return oncall_is_clock_moving(call->oncall) || (call->stage == ONCALL_WORKING && has_next_line);
+    return drill_is_clock_running(drill_of(call->oncall)) ||
+           (call->stage == ONCALL_WORKING && has_next_line);
 }
 
 static bool moves(const struct model *model)
@@ -327,11 +329,11 @@ static void time_passed(struct model *model, uint64_t elapsed_ns)
     struct on_call *call = on_call_of(model);
     if (!call->oncall || !on_call_is_advancing(call))
         return;
-    oncall_advance(call->oncall, elapsed_ns, SLICE_EVENTS);
-    if (call->typeahead[0] && !oncall_busy(call->oncall) &&
+    drill_advance(drill_of(call->oncall), elapsed_ns);
+    if (call->typeahead[0] && !drill_busy(drill_of(call->oncall)) &&
         !oncall_chat_queued_count(call->oncall) &&
-        oncall_submit_line(call->oncall,
-                           call->typeahead)) /* The typed-ahead line has been accepted. */
+        drill_submit_line(drill_of(call->oncall),
+                          call->typeahead)) /* The typed-ahead line has been accepted. */
         call->typeahead[0] = 0;
     on_call_sync_screen(model);
     model->redraw = true;
@@ -355,7 +357,7 @@ static bool do_work(struct model *model)
     }
     if (call->stage != ONCALL_BEFORE_PAGE)
         return false;
-    oncall_advance(call->oncall, 0, SLICE_EVENTS);
+    drill_advance(drill_of(call->oncall), 0);
     on_call_sync_screen(model);
     return call->oncall && call->stage == ONCALL_BEFORE_PAGE;
 }

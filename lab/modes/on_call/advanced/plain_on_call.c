@@ -1,4 +1,5 @@
 /* Plays an on-call incident as lines of text: the page, the prompt, and the incident's messages. */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
 #include "lab/modes/on_call/rules/play/group.h"
 #include "lab/modes/on_call/advanced/plain_on_call.h"
@@ -129,11 +130,12 @@ static bool wait_for_page_ack(struct printer *printer)
             tr(printer->language, "Enter acknowledges the page", "Enter로 알림 확인"), line,
             sizeof line))
         return false;
-    oncall_acknowledge(printer->oncall);
-    if (line[0] && oncall_classify_line(printer->oncall, "you", line) == ONCALL_LINE_COMMAND) {
-        oncall_submit_line(printer->oncall,
-                           line); /* The user typed a command instead of just Enter. */
-        oncall_advance_until_ready(printer->oncall);
+    drill_acknowledge(drill_of(printer->oncall));
+    if (line[0] &&
+        drill_chat_classify(drill_of(printer->oncall), "you", line) == ONCALL_LINE_COMMAND) {
+        drill_submit_line(drill_of(printer->oncall),
+                          line); /* The user typed a command instead of just Enter. */
+        drill_advance_until_ready(drill_of(printer->oncall));
     }
     return true;
 }
@@ -193,8 +195,8 @@ static bool prompt(struct printer *printer)
             printf("%s\n",
                    tr(printer->language, "Enter prints the alerts and graphs, and `quit` exits.",
                       "Enter를 누르면 알림과 그래프를 출력하고, `quit`을 입력하면 종료합니다."));
-        oncall_submit_line(oncall, command && strcmp(line, "?") == 0 ? "help" : line);
-        oncall_advance_until_ready(oncall);
+        drill_submit_line(drill_of(oncall), command && strcmp(line, "?") == 0 ? "help" : line);
+        drill_advance_until_ready(drill_of(oncall));
         print_new_incident_messages(printer);
         if (oncall_stage(oncall) == ONCALL_WORKING && !oncall_is_command_incomplete(oncall) &&
             oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND)
@@ -219,7 +221,7 @@ int plain_on_call_run(struct oncall *oncall, const struct plain_player *player)
     struct printer printer = initial;
     uint64_t started_ms = player->wall_ms();
     for (;;) {
-        oncall_advance_until_ready(oncall);
+        drill_advance_until_ready(drill_of(oncall));
         print_new_incident_messages(&printer);
         enum oncall_stage stage = oncall_stage(oncall);
         if (stage == ONCALL_SCRIPT_FAILED)

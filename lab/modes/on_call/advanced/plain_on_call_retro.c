@@ -1,4 +1,5 @@
 /* Runs the retrospective of an on-call incident as lines of text. */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/plain_on_call.h"
 
 #include <stdio.h>
@@ -132,7 +133,7 @@ static bool retry_incident(struct oncall *oncall, enum language language)
         return false;
     if (!lesson_guess_number(line, &failed))
         failed = -1;
-    return oncall_replay(oncall, failed, &error);
+    return drill_retry(drill_of(oncall), failed, &error);
 }
 
 bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,

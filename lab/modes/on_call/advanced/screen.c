@@ -1,4 +1,5 @@
 /* Handles the keys and clicks of the on-call page, the console and the retrospective. */
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/advanced/draw.h"
 
 #include <stdio.h>
@@ -21,7 +22,7 @@
 static void press_acknowledge(struct model *model)
 {
     if (on_call_of(model)->stage == ONCALL_RINGING)
-        oncall_acknowledge(on_call_of(model)->oncall);
+        drill_acknowledge(drill_of(on_call_of(model)->oncall));
     on_call_sync_screen(model);
 }
 
@@ -43,8 +44,8 @@ static void copy_link(struct model *model)
 static bool submit_console_line(struct model *model, const char *line)
 {
     struct on_call *call = on_call_of(model);
-    bool accepted = oncall_submit_line(call->oncall, line);
-    bool is_busy = oncall_busy(call->oncall) || call->stage == ONCALL_WAITING;
+    bool accepted = drill_submit_line(drill_of(call->oncall), line);
+    bool is_busy = drill_busy(drill_of(call->oncall)) || call->stage == ONCALL_WAITING;
     if (!accepted && is_busy && !call->typeahead[0]) {
         snprintf(call->typeahead, sizeof call->typeahead, "%s", line);
         accepted = true;
@@ -131,8 +132,8 @@ void console_submit(struct model *model)
         const bool is_command = !console_has_selected_prediction(model);
         if (submit_console_line(model, line) && is_command)
             prompt_history_append(model, line);
-    } else if (oncall_stage(oncall) == ONCALL_WORKING && !oncall_busy(oncall)) {
-        oncall_show_hint(on_call_of(model)->oncall);
+    } else if (oncall_stage(oncall) == ONCALL_WORKING && !drill_busy(drill_of(oncall))) {
+        drill_request_hint(drill_of(on_call_of(model)->oncall));
         on_call_sync_screen(model);
     }
 }
@@ -178,9 +179,10 @@ static void press_interrupt(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     call->typeahead[0] = 0;
-    oncall_chat_clear(call->oncall);
-    if (oncall_busy(call->oncall) || (!model->field.used && *oncall_program_prompt(call->oncall)))
-        oncall_cancel(call->oncall);
+    drill_chat_clear(drill_of(call->oncall));
+    if (drill_busy(drill_of(call->oncall)) ||
+        (!model->field.used && *oncall_program_prompt(call->oncall)))
+        drill_cancel(drill_of(call->oncall));
     else
         field_clear(&model->field);
     on_call_sync_screen(model);
@@ -189,7 +191,7 @@ static void press_interrupt(struct model *model)
 static void queue_pasted_line(struct model *model)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
-    if (!oncall_chat_enqueue(oncall, "", model->field.text))
+    if (!drill_chat_enqueue(drill_of(oncall), "", model->field.text))
         paste_drop(model);
     field_clear(&model->field);
     on_call_sync_screen(model);
@@ -235,7 +237,7 @@ static void press_leave(struct model *model)
         call->is_choosing = false;
         return;
     }
-    if (in_console && oncall_dismiss_question(call->oncall)) {
+    if (in_console && drill_dismiss_question(drill_of(call->oncall))) {
         on_call_sync_screen(model);
         return;
     }
@@ -345,7 +347,7 @@ static bool only_scrolls(int delta)
 static void complete_command(struct model *model, const char *line, prompt_candidate *on_candidate,
                              void *user)
 {
-    oncall_complete(on_call_of(model)->oncall, line, on_candidate, user);
+    drill_complete(drill_of(on_call_of(model)->oncall), line, on_candidate, user);
 }
 
 static void press_complete(struct model *model)

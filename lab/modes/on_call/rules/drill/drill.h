@@ -1,16 +1,17 @@
 /*
- * A drill is a guided incident: the learner does a routine job with real commands, steps are ticked
- * from the simulated state, and a final fault tests the work.
+ * The engine of the drills and of all incidents. It handles the lines, the clock, `undo` and the
+ * journal, and behavior.h says how the types differ.
  *
- * It drives an on-call session, which provides the console. The screen, `--plain`, `outage check`
- * and the tests all use this object. In its texts, `backticks` mark code.
+ * In a guided drill, the learner does a routine job with real commands, steps are ticked from the
+ * simulated state, and a final fault tests the work. The screen, `--plain`, `outage check` and the
+ * tests all use this object. In its texts, `backticks` mark code.
  */
 #ifndef LAB_MODES_ON_CALL_RULES_DRILL_DRILL_H
 #define LAB_MODES_ON_CALL_RULES_DRILL_DRILL_H
 
 #include "lab/advice/advice.h"
 #include "lab/course/drills/listing.h"
-#include "lab/modes/on_call/rules/play/on_call.h"
+#include "lab/modes/on_call/rules/play/group.h"
 
 #define DRILL_JOURNAL_BYTES 262144
 #define DRILL_TEXT_BYTES    1024
@@ -28,6 +29,10 @@ struct shell_editor;
  * reason to `error_text`. */
 struct drill *drill_open(const char *name, const struct oncall_options *options,
                          struct text *error_text);
+/* Opens an advanced incident, which is busy until its page. It takes ownership of the incident,
+ * even on failure, when it returns NULL. */
+struct drill *drill_open_incident(struct incident *incident, const struct oncall_options *options,
+                                  struct error *error);
 void drill_close(struct drill *drill);
 /* Makes each `pause` event wait for the learner. In scripts, such events start by themselves. */
 void drill_allow_pauses(struct drill *drill);
@@ -35,10 +40,12 @@ const struct drill_listing *drill_about(const struct drill *drill);
 /* The console, for its transcript, host, prompt and language. Lines and time must go
  * through the functions below. */
 struct oncall *drill_console(const struct drill *drill);
+struct drill *drill_of(const struct oncall *console); /* Both accept NULL. */
 struct session *drill_session(const struct drill *drill);
 struct world *drill_world(const struct drill *drill);
 
-/* Runs a typed line. Returns false without accepting it while the drill is busy. */
+/* Runs a typed line. Returns false without accepting it while the drill is busy, or while
+ * a page waits for its acknowledgment. */
 bool drill_submit_line(struct drill *drill, const char *line);
 bool drill_was_refused(const struct drill *drill); /* Whether the last line was refused. */
 /* Refuses a command that still lacks its last line. Returns false if there is none. */
@@ -79,12 +86,37 @@ bool drill_append_shown_hint(const struct drill *drill, struct text *to);
 /* Returns true if the next command only changes one file, and gives that file's new text. */
 bool drill_preview_edit(const struct drill *drill, struct shell_editor *edit);
 
+/* --- Advanced incidents ----------------------------------------------------------------------- */
+
+void drill_acknowledge(struct drill *drill); /* Does nothing unless the pager is ringing. */
+/* Handles Esc by canceling the waiting change or ending the questions of `#`. Returns false if no
+ * question is open. */
+bool drill_dismiss_question(struct drill *drill);
+/* Answers a question of the retrospective like oncall_retro_write_as, and journals the answer. */
+void drill_answer(struct drill *drill, uint32_t question, const char *author, const char *answer);
+/* Restarts the incident from its retrospective with an empty journal, and with a prediction of how
+ * many requests will fail (-1 for none). The graphs of the first run are kept for comparison. */
+bool drill_retry(struct drill *drill, int64_t predicted_failures, struct error *error);
+
+/* A line without an author is a command, unless it starts with `#` or is a graph's number. */
+enum oncall_line drill_chat_classify(const struct drill *drill, const char *author,
+                                     const char *text);
+/* Queues a line of the group's chat. Returns false if the queue is full. */
+bool drill_chat_enqueue(struct drill *drill, const char *author, const char *text);
+/* Starts on the queue after a whole paste, and the engine then continues by itself. An inspection
+ * runs at once, but a change waits until an empty line is typed. */
+void drill_chat_run(struct drill *drill);
+void drill_chat_clear(struct drill *drill);
+
 /* --- Resuming --------------------------------------------------------------------------------- */
 
 /* Returns the inputs so far. Its `cut` is set once they no longer fit. */
 const struct text *drill_journal_get(const struct drill *drill);
 /* Repeats the inputs in a drill that has just been opened, up to the first damaged one. */
 void drill_journal_replay(struct drill *drill, const char *journal);
+/* Does the same in the slices of drill_advance, and the drill is busy meanwhile. */
+void drill_journal_start(struct drill *drill, const char *journal);
+bool drill_is_resuming(const struct drill *drill);
 
 /* --- What the screen shows -------------------------------------------------------------------- */
 

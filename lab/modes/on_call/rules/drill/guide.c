@@ -80,6 +80,8 @@ struct drill_step drill_get_written_step(const struct drill *drill, uint32_t ind
 
 uint32_t drill_step_count(const struct drill *drill)
 {
+    if (drill_get_behavior(drill)->has_pager)
+        return 0;
     return drill_get_behavior(drill)->count_steps(drill);
 }
 
@@ -142,6 +144,9 @@ static bool drill_awaits_work(const struct drill *drill)
 
 bool drill_in_progress(const struct drill *drill)
 {
+    if (drill_get_behavior(drill)->has_pager)
+        return false; /* Its clock runs only for a command. */
+
     /* A command's effect may begin only at a server's next cron, so one second always passes. */
     uint64_t quiet_ns = drill_now(drill) - drill->progress.acted_ns;
     const uint64_t settle_ns = drill_get_behavior(drill)->settle_ns;
@@ -169,6 +174,9 @@ static bool drill_advice_is_futile(const struct drill *drill)
 
 void drill_refresh(struct drill *drill)
 {
+    if (drill_get_behavior(drill)->has_pager)
+        return;
+
     drill->is_working = drill_kinds_are_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
     if (drill->about.type->hides_cause) {
@@ -213,6 +221,8 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
 {
     *caption = (struct drill_caption){0};
     drill_get_behavior(drill)->choose_caption(drill, caption);
+    if (drill_get_behavior(drill)->has_pager)
+        return;
     if (drill->event && drill->narration)
         caption->name = drill->narration;
 
@@ -312,6 +322,8 @@ enum drill_enter drill_next_enter(const struct drill *drill)
 {
     if (drill_busy(drill) || drill_verdict(drill) == DRILL_PASSED)
         return DRILL_ENTER_NOTHING;
+    if (drill_get_behavior(drill)->has_pager)
+        return drill->console->stage == ONCALL_WORKING ? DRILL_ENTER_HINT : DRILL_ENTER_NOTHING;
     if (shell_is_asking(drill_shell(drill)) || drill_advises(drill, "undo"))
         return DRILL_ENTER_COMMAND;
     if (drill_advises(drill, "wait"))
@@ -359,8 +371,11 @@ void drill_show_hint(struct drill *drill)
 
 void drill_request_hint(struct drill *drill)
 {
+    if (drill_is_resuming(drill))
+        return;
+
     drill_journal_append(drill, DRILL_INPUT_HINT, "");
-    drill_show_hint(drill);
+    drill_get_behavior(drill)->show_hint(drill);
 }
 
 bool drill_used_hints(const struct drill *drill)
@@ -370,7 +385,7 @@ bool drill_used_hints(const struct drill *drill)
 
 bool drill_append_shown_hint(const struct drill *drill, struct text *to)
 {
-    if (strcmp(drill->hinted, drill->advice.name) != 0)
+    if (!*drill->hinted || strcmp(drill->hinted, drill->advice.name) != 0)
         return false;
     drill_item_add(drill, to, DRILL_SECTION_HINTS, drill->advice.name);
     return true;

@@ -6,6 +6,7 @@
  */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "lab/modes/on_call/rules/drill/state.h"
@@ -18,7 +19,7 @@ struct drill_input {
 
 /* --- Recording -------------------------------------------------------------------------------- */
 
-void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const char *text)
+static void drill_journal_write(struct drill *drill, enum drill_input_kind kind, const char *text)
 {
     struct text *journal = &drill->journal;
     if (!journal->at)
@@ -29,6 +30,24 @@ void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const
     text_printf(journal, "%c %" PRIu64 " %zu\n", kind, drill->tick_count, length);
     text_add_bytes(journal, text, length);
     text_add(journal, "\n");
+}
+
+void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const char *text)
+{
+    /* The group decides whether a change waits for votes, and a screen may change it at any time.
+     */
+    const struct oncall_group *group = &drill->console->group;
+    char names[sizeof drill->journaled_group];
+    struct text record = TEXT_CLEARED(names);
+    text_printf(&record, "%u %u", group->rotations, (unsigned)group->is_active);
+    for (uint32_t i = 0; i < group->count; i++)
+        text_printf(&record, "\n%s", group->names[i]);
+    if (drill_get_behavior(drill)->has_pager && strcmp(names, drill->journaled_group) != 0) {
+        drill_journal_write(drill, DRILL_INPUT_GROUP, names);
+        text_add(&TEXT_CLEARED(drill->journaled_group), names);
+    }
+
+    drill_journal_write(drill, kind, text);
 }
 
 void drill_journal_append_line(struct drill *drill, const char *line)
@@ -72,18 +91,36 @@ static const char *drill_journal_parse(const char *record, struct drill_input *i
     return text + length + 1;
 }
 
-static void drill_journal_apply(struct drill *drill, const struct drill_input *input)
+static void drill_journal_apply_group(struct oncall_group *group, char *text)
 {
-    /* The clock stops by itself, so a damaged tick cannot make this loop endless. */
-    while (drill->tick_count < input->tick && drill_is_clock_running(drill))
-        drill_tick(drill);
+    char *numbers = strsep(&text, "\n");
+    *group = (struct oncall_group){.rotations = (uint32_t)strtoul(numbers, &numbers, 10)};
+    while (text)
+        oncall_group_join(group, strsep(&text, "\n"));
+    group->is_active = strtoul(numbers, NULL, 10) != 0;
+}
 
+static void drill_journal_apply_chat_line(struct drill *drill, char *text)
+{
+    const char *author = strsep(&text, "\n");
+    if (text)
+        drill_chat_enqueue(drill, author, text);
+}
+
+static void drill_journal_apply_answer(struct drill *drill, char *text)
+{
+    const uint32_t question = (uint32_t)strtoul(strsep(&text, "\n"), NULL, 10);
+    const char *author = strsep(&text, "\n");
+    if (text)
+        drill_answer(drill, question, author, text);
+}
+
+static void drill_journal_apply(struct drill *drill, struct drill_input *input)
+{
     struct shell_editor *editor = &drill_shell(drill)->editor;
     switch (input->kind) {
     case DRILL_INPUT_LINE:
     case DRILL_INPUT_OLD_LINE:
-        /* In another version, the previous command may take longer than it did. */
-        drill_advance_until_ready(drill);
         drill->replays_old_line = input->kind == DRILL_INPUT_OLD_LINE;
         drill_submit_line(drill, input->text);
         drill->replays_old_line = false;
@@ -102,15 +139,74 @@ static void drill_journal_apply(struct drill *drill, const struct drill_input *i
         editor->is_modified = input->kind == DRILL_INPUT_MODIFIED_BUFFER;
         text_add(&TEXT_CLEARED(editor->text), input->text);
         break;
+    case DRILL_INPUT_ACKNOWLEDGE:
+        drill_acknowledge(drill);
+        break;
+    case DRILL_INPUT_DISMISS:
+        drill_dismiss_question(drill);
+        break;
+    case DRILL_INPUT_CHAT_LINE:
+        drill_journal_apply_chat_line(drill, input->text);
+        break;
+    case DRILL_INPUT_CHAT_RUN:
+        drill_chat_run(drill);
+        break;
+    case DRILL_INPUT_CHAT_CLEAR:
+        drill_chat_clear(drill);
+        break;
+    case DRILL_INPUT_ANSWER:
+        drill_journal_apply_answer(drill, input->text);
+        break;
+    case DRILL_INPUT_GROUP:
+        drill_journal_apply_group(&drill->console->group, input->text);
+        break;
     }
+}
+
+static bool drill_journal_is_due(const struct drill *drill, const struct drill_input *input)
+{
+    /* The clock stops by itself, so a damaged tick cannot make the replay endless. */
+    if (drill->tick_count < input->tick && drill_is_clock_running(drill))
+        return false;
+
+    /* In another version, the previous command or the page may take longer than it did. */
+    const bool needs_prompt = input->kind == DRILL_INPUT_LINE ||
+                              input->kind == DRILL_INPUT_OLD_LINE ||
+                              input->kind == DRILL_INPUT_ACKNOWLEDGE;
+    return !needs_prompt || !drill_busy(drill);
+}
+
+void drill_journal_continue(struct drill *drill)
+{
+    /* A drill that is resuming accepts no input, so it must not seem to be during this step. */
+    const char *record = drill->next_record;
+    drill->next_record = NULL;
+
+    struct drill_input input;
+    const char *following = drill_journal_parse(record, &input);
+    if (following && drill_journal_is_due(drill, &input)) {
+        drill_journal_apply(drill, &input);
+        drill->next_record = following;
+    } else if (following || (drill_busy(drill) && !drill_is_following(drill))) {
+        drill_tick(drill);
+        drill->next_record = record;
+    }
+}
+
+void drill_journal_start(struct drill *drill, const char *journal)
+{
+    free(drill->replayed_journal);
+    drill->next_record = drill->replayed_journal = xstrdup(journal);
+}
+
+bool drill_is_resuming(const struct drill *drill)
+{
+    return drill->next_record != NULL;
 }
 
 void drill_journal_replay(struct drill *drill, const char *journal)
 {
-    struct drill_input input;
-    while ((journal = drill_journal_parse(journal, &input)) != NULL)
-        drill_journal_apply(drill, &input);
-
-    if (!drill_is_following(drill))
-        drill_advance_until_ready(drill);
+    drill_journal_start(drill, journal);
+    while (drill_is_resuming(drill))
+        drill_journal_continue(drill);
 }

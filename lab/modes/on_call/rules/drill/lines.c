@@ -1,6 +1,6 @@
-/* Runs the lines that are typed in a drill: shell commands, and wait, undo, hint, test and help. */
+/* The line handler, which reads each typed line and runs its commands one after another. */
 #include "lab/base/files/alloc.h"
-#include "lab/modes/on_call/rules/drill/kinds.h"
+#include "lab/base/files/grow.h"
 #include "lab/modes/on_call/rules/drill/state.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
 #include "lab/session/console.h"
@@ -8,166 +8,16 @@
 
 #define DRILL_OUTPUT_BYTES 262144
 
-void drill_refuse(void *owner, const char *reason)
+void drill_refuse(struct drill *drill, const char *reason)
 {
-    struct drill *drill = owner;
     transcript_add(drill->console, ONCALL_REJECTED, reason);
     drill->line.is_refused = true;
 }
 
-static void drill_pass_time(struct drill *drill, enum drill_activity activity, uint64_t duration_ns)
+void drill_pass_time(struct drill *drill, enum drill_activity activity, uint64_t duration_ns)
 {
     drill->line.activity = activity;
     drill->line.until_ns = drill_now(drill) + duration_ns;
-}
-
-/* --- The drill's own commands ----------------------------------------------------------------- */
-
-static void drill_run_undo(struct drill *drill)
-{
-    drill_undo_lines(drill, drill_undo_count(drill));
-}
-
-static void drill_start_over(struct drill *drill)
-{
-    drill->console->evidence = (struct evidence){0};
-    drill_undo_lines(drill, drill->checkpoint_count);
-}
-
-static void drill_run_wait(struct drill *drill)
-{
-    /* Such a clock may have stopped although the system is still changing. */
-    if (drill_get_behavior(drill)->counts_only_changes)
-        drill->progress.acted_ns = drill_now(drill);
-    drill_pass_time(drill, DRILL_SETTLING, SECOND_NS);
-}
-
-static void drill_run_sleep(struct drill *drill, const char *argument)
-{
-    char duration[NAME_BYTES + 4];
-    const char *unit = argument + strspn(argument, "0123456789.");
-    uint64_t duration_ns;
-    text_printf(&TEXT(duration), "%s%s%s", argument, *unit ? "" : "s",
-                strcmp(unit, "m") == 0 ? "in" : "");
-    if (value_parse(duration, UNIT_DURATION, NULL, &duration_ns, &(struct error){0}) &&
-        duration_ns <= DRILL_WAIT_MAX_NS)
-        drill_pass_time(drill, DRILL_SLEEPING, duration_ns);
-    else
-        drill_refuse(drill, DRILL_TR(drill, "Give at most 600 seconds, as in `wait 10`.",
-                                     "`wait 10`처럼 600초 이하의 시간을 지정하세요."));
-}
-
-static void drill_run_test(struct drill *drill)
-{
-    const struct drill_behavior *behavior = drill_get_behavior(drill);
-    if (drill_verdict(drill) == DRILL_PASSED ||
-        (drill_verdict(drill) == DRILL_FAILED && !behavior->prepare_retest(drill))) {
-        drill_refuse(
-            drill, DRILL_TR(drill, "The test has already run. Use `undo` to go back to before it.",
-                            "이미 테스트했습니다. `undo`로 테스트 전으로 되돌릴 수 있습니다."));
-        return;
-    }
-    if (drill->line.uses_shell) {
-        /* The commands before it in the same line are undone separately. */
-        drill->line.has_checkpoint = false;
-        drill->line.text = "test";
-    }
-    drill_save_checkpoint(drill, drill_shell(drill));
-    struct drill_checkpoint *checkpoint = drill->checkpoints[drill->checkpoint_count - 1];
-    checkpoint->is_test = true;
-    checkpoint->precedes_test = !drill->is_working || behavior->has_harmless_test;
-    drill_pass_time(drill, DRILL_SLEEPING, 0);
-    drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
-}
-
-static void drill_run_help(struct drill *drill);
-
-static const struct drill_builtin {
-    struct words name, summary;
-    void (*run)(struct drill *drill);
-} drill_builtins[] = {
-    {{{"hint", "힌트"}},
-     {{"gives a hint, and then the next command", "힌트와 다음 명령을 차례로 보여 줍니다"}},
-     drill_show_hint},
-    {{{"wait", "기다리기"}},
-     {{"lets the work in progress finish", "진행 중인 작업이 끝나기를 기다립니다"}},
-     drill_run_wait},
-    {{{"undo", "되돌리기"}},
-     {{"takes back the last command, and `undo all` starts over",
-       "마지막 명령을 되돌립니다. `undo all`은 처음으로 돌아갑니다"}},
-     drill_run_undo},
-    {{{"test", "테스트"}},
-     {{"tests your work with a fault", "장애를 일으켜 작업을 검증합니다"}},
-     drill_run_test},
-    {{{"help", "도움말"}}, {{"lists the commands", "명령 목록을 보여 줍니다"}}, drill_run_help},
-    {.run = NULL}};
-
-static void drill_run_help(struct drill *drill)
-{
-    char help[DRILL_TEXT_BYTES];
-    struct text text = TEXT(help);
-    for (const struct drill_builtin *row = drill_builtins; row->run; row++)
-        text_printf(&text, "`%s`  %s\n", row->name.in[LANGUAGE_EN],
-                    row->summary.in[drill->console->options.language]);
-
-    const char *tools = drill_get_behavior(drill)->tools;
-    if (!tools)
-        tools = drill_kinds_find_main(drill_world(drill))->tools;
-    text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
-    text_add(&text, tools);
-    text_add(&text,
-             ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
-             "rm, chown, ...");
-    transcript_add(drill->console, ONCALL_STATUS, help);
-}
-
-/* Returns false if the line starts with another command, such as `WAIT 1 100` or `test -f FILE`. */
-static bool drill_run_builtin(struct drill *drill, const char *line)
-{
-    char first[LINE_MAX_BYTES], name[NAME_BYTES] = "", argument[NAME_BYTES] = "";
-    const char *rest = line + strcspn(line, ";&|#"), *words = first;
-    struct shell *shell = drill_shell(drill);
-    text_add_bytes(&TEXT_CLEARED(first), line, (size_t)(rest - line));
-    text_list_next(&words, name, sizeof name);
-    bool has_argument = text_list_next(&words, argument, sizeof argument);
-    if (words[strspn(words, " ")] || ((*rest == '&' || *rest == '|') && rest[1] != *rest))
-        return false;
-    const struct drill_builtin *row = drill_builtins;
-    while (row->run && !text_same_key(name, row->name.in[LANGUAGE_EN]) &&
-           strcmp(name, row->name.in[LANGUAGE_KO]) != 0)
-        row++;
-    if (row->run == drill_run_help && has_argument && shell_in_redis_cli(shell))
-        return false;
-    bool sleeps = has_argument && (row->run == drill_run_wait || strcmp(name, "sleep") == 0);
-    bool is_last = !*rest || *rest == '#';
-    if (!is_last && (sleeps || row->run == drill_run_wait))
-        drill_save_checkpoint(drill, shell);
-    if (sleeps)
-        drill_run_sleep(drill, argument);
-    else if (row->run == drill_run_undo && strcmp(argument, "all") == 0)
-        drill_start_over(drill);
-    else if (row->run && (!has_argument || row->run == drill_run_help))
-        row->run(drill);
-    else
-        return false;
-    if ((sleeps || row->run == drill_run_wait) && !drill->line.is_refused)
-        drill->line.resumed = drill->paused;
-    if (!shell_is_asking(shell))
-        text_add(&TEXT_CLEARED(shell->rest), is_last ? "" : rest);
-    drill->line.is_builtin = true;
-    shell->failed = drill->line.is_refused;
-    return true;
-}
-
-void drill_complete(struct drill *drill, const char *line, language_candidate *candidate,
-                    void *user)
-{
-    const struct language_names names = {.language = drill->console->options.language,
-                                         .world = drill_world(drill)};
-    shell_complete(drill_shell(drill), &names, line, candidate, user);
-    for (const struct drill_builtin *row = drill_builtins; row->run; row++)
-        if (strncmp(row->name.in[LANGUAGE_EN], line, strlen(line)) == 0)
-            candidate(user, row->name.in[LANGUAGE_EN], row->summary.in[names.language]);
 }
 
 /* --- Shell commands --------------------------------------------------------------------------- */
@@ -253,38 +103,9 @@ static void drill_execute(struct drill *drill)
     free(output.at);
 }
 
-static bool drill_intercept_command(void *owner, const char *command)
+void drill_run_shell_command(struct drill *drill)
 {
-    struct drill *drill = owner;
     struct shell *shell = drill_shell(drill);
-    if (drill_now(drill) > drill->line.started_ns + DRILL_WAIT_MAX_NS) {
-        drill_refuse(drill, DRILL_TR(drill, "A line may run for at most 600 seconds.",
-                                     "한 줄은 최대 600초까지 실행할 수 있습니다."));
-        shell_interrupt(shell);
-        return true;
-    }
-    if ((*command == '#' && !shell_is_asking(shell)) || drill_run_builtin(drill, command))
-        return true;
-
-    drill->line.before = *shell;
-    drill->line.is_builtin = false;
-    drill->line.uses_shell = true;
-    return false;
-}
-
-static void drill_run_command(void *owner, const char *command)
-{
-    struct drill *drill = owner;
-    struct shell *shell = drill_shell(drill);
-    (void)command;
-    if (shell->clears_screen) {
-        oncall_clear_screen(drill->console);
-        return;
-    }
-
-    /* An answer is undone together with the command that asked for it. */
-    drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&drill->line.before);
-    drill_save_checkpoint(drill, &drill->line.before);
     if (!drill_get_behavior(drill)->counts_only_changes)
         drill->progress.acted_ns = drill_now(drill);
     if (shell->action == SHELL_PRINT) {
@@ -299,17 +120,87 @@ static void drill_run_command(void *owner, const char *command)
         drill_start_following(drill);
 }
 
+void drill_print_shell_output(struct drill *drill)
+{
+    if (drill_shell(drill)->output[0])
+        transcript_add(drill->console, ONCALL_OUTPUT, drill_shell(drill)->output);
+}
+
+/* --- The console's hooks ---------------------------------------------------------------------- */
+
+static bool drill_intercept_command(void *owner, const char *command)
+{
+    struct drill *drill = owner;
+    struct shell *shell = drill_shell(drill);
+    const struct drill_behavior *behavior = drill_get_behavior(drill);
+    if (drill_now(drill) > drill->line.started_ns + behavior->line_max_ns) {
+        char reason[DRILL_TEXT_BYTES];
+        text_printf(&TEXT(reason),
+                    DRILL_TR(drill, "A line may run for at most %s seconds.",
+                             "한 줄은 최대 %s초까지 실행할 수 있습니다."),
+                    GROUPED(behavior->line_max_ns / SECOND_NS));
+        drill_refuse(drill, reason);
+        shell_interrupt(shell);
+        return true;
+    }
+    if (behavior->has_pager && advanced_intercept_command(drill, command))
+        return true;
+    if ((*command == '#' && !shell_is_asking(shell)) || drill_run_builtin(drill, command))
+        return true;
+
+    drill->line.before = *shell;
+    drill->line.is_builtin = false;
+    drill->line.uses_shell = true;
+    return false;
+}
+
+static void drill_run_command(void *owner, const char *command)
+{
+    struct drill *drill = owner;
+    (void)command;
+    if (drill_shell(drill)->clears_screen) {
+        oncall_clear_screen(drill->console);
+        return;
+    }
+
+    /* An answer is undone together with the command that asked for it. */
+    drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&drill->line.before);
+    drill_save_checkpoint(drill, &drill->line.before);
+    drill_get_behavior(drill)->run_command(drill);
+}
+
+static void drill_refuse_command(void *owner, const char *reason)
+{
+    struct drill *drill = owner;
+    const struct shell_reader *reader = &drill_shell(drill)->reader;
+    /* Such a command was never intercepted, so it has no entry yet. */
+    if (reader->refusal && drill_get_behavior(drill)->has_pager)
+        transcript_add_command(drill->console, reader->command);
+    drill_refuse(drill, reason);
+}
+
 static bool drill_is_ready(void *owner)
 {
-    const struct drill_line *line = &((struct drill *)owner)->line;
-    return line->activity == DRILL_IDLE && !line->is_refused && !line->is_canceled;
+    const struct drill *drill = owner;
+    const struct drill_line *line = &drill->line;
+    return line->activity == DRILL_IDLE && !line->is_refused && !line->is_canceled &&
+           drill->console->stage == ONCALL_WORKING &&
+           drill->console->prompt_state != ONCALL_PROMPT_PREDICTION;
 }
 
 static struct console drill_make_console(struct drill *drill)
 {
     static const struct console_hooks hooks = {drill_intercept_command, drill_run_command,
-                                               drill_refuse, drill_is_ready};
+                                               drill_refuse_command, drill_is_ready};
     return (struct console){&hooks, drill, drill_session(drill), drill->console->options.language};
+}
+
+/* --- Lines ------------------------------------------------------------------------------------ */
+
+void drill_continue_commands(struct drill *drill)
+{
+    const struct console console = drill_make_console(drill);
+    console_continue(&console);
 }
 
 void drill_continue_line(struct drill *drill)
@@ -320,8 +211,7 @@ void drill_continue_line(struct drill *drill)
         (line->activity == DRILL_SETTLING && drill_in_progress(drill)))
         return;
     if (line->activity == DRILL_PRINTING) {
-        if (shell->output[0])
-            transcript_add(drill->console, ONCALL_OUTPUT, shell->output);
+        drill_get_behavior(drill)->print_output(drill);
         line->activity = DRILL_RUNNING;
     }
     if (line->activity == DRILL_RUNNING && shell_is_blocked(shell, drill_world(drill)))
@@ -331,33 +221,41 @@ void drill_continue_line(struct drill *drill)
         drill->progress.acted_ns = drill_now(drill);
     line->activity = DRILL_IDLE;
     line->failed = shell->failed;
-    const struct console console = drill_make_console(drill);
-    console_continue(&console);
+    drill_continue_commands(drill);
     drill_refresh(drill);
 }
 
-bool drill_submit_line(struct drill *drill, const char *line)
+static const char *drill_add_to_history(struct drill *drill, const char *line)
 {
-    if (drill_busy(drill))
-        return false;
-    drill_journal_append_line(drill, line);
+    drill->history = array_grow(drill->history, drill->history_count, &drill->history_capacity,
+                                sizeof *drill->history);
+    struct drill_history_line *added = &drill->history[drill->history_count++];
+    *added = (struct drill_history_line){xstrdup(line), !*shell_prompt(drill_shell(drill))};
+    return added->text;
+}
 
+void drill_start_line(struct drill *drill, const char *author, const char *line)
+{
     char offer[LINE_MAX_BYTES];
     drill_next_command_add(drill, &TEXT_CLEARED(offer));
 
     const bool continues = drill_shell(drill)->reader.is_incomplete;
-    const uint32_t first_entry =
-        continues ? drill->line.first_entry : oncall_entry_count(drill->console);
     if (!continues && !shell_is_asking(drill_shell(drill)))
         line += strspn(line, " \t");
     drill->repeats =
         drill->line.text && strcmp(drill->line.text, line) == 0 ? drill->repeats + 1 : 1;
-    transcript_add(drill->console, ONCALL_TYPED, line);
-    struct transcript_entry *entry = transcript_last_command(drill->console);
-    text_add(&TEXT(entry->host), drill_shell(drill)->host);
-    text_add(&TEXT(entry->prompt), shell_prompt(drill_shell(drill)));
-    drill->line = (struct drill_line){.text = oncall_entry(drill->console, first_entry).text,
-                                      .first_entry = first_entry,
+    if (!continues) {
+        drill->console->offers_prediction = false;
+        drill->line.text = drill_add_to_history(drill, line);
+        drill->line.first_entry = oncall_entry_count(drill->console);
+        text_add(&TEXT_CLEARED(drill->console->speaker), author ? author : "");
+    }
+    drill->console->pasted = author || (continues && drill->console->pasted);
+    if (!drill_get_behavior(drill)->has_pager)
+        transcript_add_command(drill->console, line);
+
+    drill->line = (struct drill_line){.text = drill->line.text,
+                                      .first_entry = drill->line.first_entry,
                                       .started_ns = drill_now(drill),
                                       .was_offered = strcmp(line, offer) == 0,
                                       .is_builtin = true};
@@ -371,14 +269,27 @@ bool drill_submit_line(struct drill *drill, const char *line)
                                      "한 줄은 최대 1,023바이트입니다."));
     else
         console_submit_line(&console, line);
-    if (drill_busy(drill))
+}
+
+bool drill_submit_line(struct drill *drill, const char *line)
+{
+    if (drill_busy(drill) || drill->console->stage != ONCALL_WORKING)
+        return false;
+
+    drill_journal_append_line(drill, line);
+    if (!drill_get_behavior(drill)->has_pager || !advanced_take_line(drill, line))
+        drill_start_line(drill, NULL, line);
+    drill_chat_continue(drill);
+
+    /* Most commands answer in their first tick, but with a pager, that is a whole second. */
+    if (drill_busy(drill) && !drill_get_behavior(drill)->has_pager)
         drill_tick(drill);
     return true;
 }
 
 bool drill_was_refused(const struct drill *drill)
 {
-    return drill->line.is_refused;
+    return drill->line.is_refused || drill->line.is_rejected;
 }
 
 bool drill_discard_incomplete(struct drill *drill)
@@ -393,7 +304,13 @@ bool drill_discard_incomplete(struct drill *drill)
 
 void drill_cancel(struct drill *drill)
 {
+    const enum oncall_stage stage = drill->console->stage;
+    if (drill_is_resuming(drill) || (stage != ONCALL_WORKING && stage != ONCALL_WAITING))
+        return;
+
     drill_journal_append(drill, DRILL_INPUT_CANCEL, "");
+    drill->console->stage = ONCALL_WORKING;
+    drill->console->diagnostic.busy = false;
     shell_discard_input(drill_shell(drill));
     transcript_add(drill->console, ONCALL_OUTPUT, "^C");
     if (!drill_busy(drill) || !drill->line.is_builtin)

@@ -86,9 +86,9 @@ bool drill_retest_prepare(struct drill *drill)
     const uint32_t count = drill->progress.correction_count;
     const uint64_t end_ns = drill_now(drill);
     struct drill_checkpoint **slot = drill_retest_find_checkpoint(drill);
-    if (!slot || !drill_retest_has_room(drill) ||
-        !session_rewind(drill_session(drill), (*slot)->time_ns))
+    if (!slot || !drill_retest_has_room(drill))
         return false;
+    rewind_point_restore(drill_session(drill), (*slot)->point);
 
     /* The old checkpoint now stands before the corrections, so `undo` takes them back together. */
     struct drill_checkpoint *checkpoint = *slot;
@@ -97,8 +97,7 @@ bool drill_retest_prepare(struct drill *drill)
     checkpoint->is_test = checkpoint->precedes_test = checkpoint->was_offered = false;
     if (index + 1 < drill->checkpoint_count)
         checkpoint->line = slot[1]->line;
-    while (drill->checkpoint_count > index + (count > 0))
-        free(drill->checkpoints[--drill->checkpoint_count]);
+    drill_drop_checkpoints(drill, index + (count > 0));
 
     drill_retest_replay(drill, count, end_ns);
     drill->line.has_checkpoint = false;

@@ -6,18 +6,21 @@
 #include "lab/modes/on_call/rules/drill/behavior.h"
 #include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/modes/on_call/rules/play/on_call_state.h"
+#include "lab/session/rewind_point.h"
 #include "lab/session/shell.h"
 
 /* The clock moves in whole ticks, so results do not depend on the screen's frame rate. */
 #define DRILL_TICK_NS (SECOND_NS / 10)
 /* Work that has not finished this long after the last command is considered stuck. */
-#define DRILL_SETTLE_NS   (120 * SECOND_NS)
-#define DRILL_WAIT_MAX_NS (600 * SECOND_NS)
-#define DRILL_RULES_MAX   1024
-#define DRILL_STEPS_MAX   6
-#define DRILL_SAVED_MAX   12
-#define DRILL_CLIENTS_MAX 8
-#define DRILL_UNDO_MAX    200
+#define DRILL_SETTLE_NS            (120 * SECOND_NS)
+#define DRILL_WAIT_MAX_NS          (600 * SECOND_NS)
+#define DRILL_ADVANCED_LINE_MAX_NS (86400 * SECOND_NS)
+#define DRILL_SLICE_EVENTS         20000
+#define DRILL_RULES_MAX            1024
+#define DRILL_STEPS_MAX            6
+#define DRILL_SAVED_MAX            12
+#define DRILL_CLIENTS_MAX          8
+#define DRILL_UNDO_MAX             200
 /* A broken system never settles, so an incident's clock stops sooner. */
 #define DRILL_INCIDENT_SETTLE_NS (30 * SECOND_NS)
 #define DRILL_CORRECTIONS_MAX    200
@@ -108,10 +111,12 @@ struct drill_correction {
 };
 
 struct drill_checkpoint {
-    uint64_t time_ns;
+    struct rewind_point *point;
+    struct oncall *console; /* The state of the pager's modules, or NULL. */
+    uint32_t first_entry;   /* The line's first entry in the transcript. */
     struct drill_progress progress;
     struct shell shell;
-    const char *line;             /* The line that was typed next, which the transcript owns. */
+    const char *line;             /* The line that was typed next, which the history owns. */
     bool needs_undo;              /* The mistake had already been made. */
     bool is_test, is_change;      /* What the line was. */
     bool precedes_test;           /* The test began in a settled state. */
@@ -143,8 +148,10 @@ struct drill_line {
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed, was_offered;
-    bool was_hinted;  /* It is the command or the edit that the latest hint has led to. */
-    bool has_changed; /* One of its commands has changed the system. */
+    bool is_rejected;  /* A lab command was rejected, which does not stop the rest of the line. */
+    bool is_next_step; /* The running command continues a program, and was not typed. */
+    bool was_hinted;   /* It is the command or the edit that the latest hint has led to. */
+    bool has_changed;  /* One of its commands has changed the system. */
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
     bool is_builtin;                      /* The last command was one of the drill's own. */
@@ -169,7 +176,20 @@ enum drill_input_kind {
     DRILL_INPUT_DISCARD = 'd',
     DRILL_INPUT_HINT = 'h',
     DRILL_INPUT_BUFFER = 'b',
-    DRILL_INPUT_MODIFIED_BUFFER = 'm'
+    DRILL_INPUT_MODIFIED_BUFFER = 'm',
+    DRILL_INPUT_ACKNOWLEDGE = 'a',
+    DRILL_INPUT_DISMISS = 'e',
+    DRILL_INPUT_CHAT_LINE = 'q', /* The author, a line break and the text. */
+    DRILL_INPUT_CHAT_RUN = 'r',
+    DRILL_INPUT_CHAT_CLEAR = 'x',
+    DRILL_INPUT_ANSWER =
+        'w',                /* The question's index, the author and the text, on separate lines. */
+    DRILL_INPUT_GROUP = 'g' /* "ROTATIONS IS_ACTIVE", and a line for each name. */
+};
+
+struct drill_history_line {
+    char *text;
+    bool is_in_shell; /* It was not typed at a program's prompt. */
 };
 
 struct drill {
@@ -187,6 +207,8 @@ struct drill {
     uint32_t blamed_index, restored_index;
     struct drill_correction corrections[DRILL_CORRECTIONS_MAX];
     struct drill_line line;
+    struct drill_history_line *history;
+    uint32_t history_count, history_capacity;
     char *followed_log;                      /* Its last reading. */
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
     const char *narration; /* The caption of the running event's last `say`, or NULL. */
@@ -209,6 +231,9 @@ struct drill {
     uint32_t verdict_count; /* `undo` does not lower it. */
     uint64_t tick_count;    /* Unlike the simulated clock, it is not rewound by `undo`. */
     struct text journal;
+    char journaled_group[(ONCALL_GROUP_MAX + 1) * ONCALL_NAME_BYTES];
+    char *replayed_journal;
+    const char *next_record; /* In `replayed_journal`, or NULL unless the drill is resuming. */
 };
 
 #define DRILL_TR(drill, en, ko) ONCALL_TR((drill)->console, en, ko)
@@ -274,6 +299,7 @@ uint32_t drill_count_written_steps(const struct drill *drill);
 struct drill_step drill_get_written_step(const struct drill *drill, uint32_t index);
 void drill_choose_advice_caption(const struct drill *drill, struct drill_caption *caption);
 void drill_choose_incident_caption(const struct drill *drill, struct drill_caption *caption);
+void drill_show_hint(struct drill *drill);
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
 void drill_next_command_add(const struct drill *drill, struct text *line);
 bool drill_in_progress(const struct drill *drill);
@@ -318,6 +344,7 @@ void drill_continue_event(struct drill *drill);
 
 /* Saves the state before a line's first command. The session's history restores the world. */
 void drill_save_checkpoint(struct drill *drill, const struct shell *shell);
+void drill_drop_checkpoints(struct drill *drill, uint32_t kept_count);
 /* Takes back this many lines, or refuses if the count is 0. */
 void drill_undo_lines(struct drill *drill, uint32_t count);
 
@@ -338,13 +365,43 @@ void drill_print_live_output(struct drill *drill);
 
 /* --- journal.c -------------------------------------------------------------------------------- */
 
-void drill_show_hint(struct drill *drill);
 void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const char *text);
 void drill_journal_append_line(struct drill *drill, const char *line);
+void drill_journal_continue(struct drill *drill); /* Replays one input or one tick. */
+
+/* --- builtins.c ------------------------------------------------------------------------------- */
+
+extern const struct drill_builtin drill_builtins[], advanced_builtins[];
+/* Returns NULL if the line starts with another command, such as `WAIT 1 100` or `test -f FILE`. */
+const struct drill_builtin *drill_find_builtin(const struct drill *drill, const char *line);
+bool drill_run_builtin(struct drill *drill, const char *line); /* Returns false for such a line. */
+
+/* --- advanced.c ------------------------------------------------------------------------------- */
+
+/* Returns true if the typed line is a note, an answer or empty, and therefore no command. */
+bool advanced_take_line(struct drill *drill, const char *line);
+/* Adds the command to the transcript. Returns true if it must not run now. */
+bool advanced_intercept_command(struct drill *drill, const char *command);
+void advanced_run_command(struct drill *drill);
+void advanced_print_output(struct drill *drill);
+void advanced_request_hint(struct drill *drill);
+bool advanced_advance_world(struct drill *drill);
+uint64_t advanced_scale_time(const struct drill *drill, uint64_t elapsed_ns);
+
+/* --- chat.c ----------------------------------------------------------------------------------- */
+
+void drill_chat_continue(struct drill *drill); /* Runs the queued lines that are ready. */
 
 /* --- lines.c, drill.c ------------------------------------------------------------------------- */
 
-void drill_refuse(void *owner, const char *reason); /* The owner is the drill. */
+/* Runs a line without journaling it. `author` is NULL unless the line is from the chat queue. */
+void drill_start_line(struct drill *drill, const char *author, const char *line);
+void drill_continue_commands(struct drill *drill); /* Runs the rest of the line. */
+void drill_pass_time(struct drill *drill, enum drill_activity activity, uint64_t duration_ns);
+void drill_run_shell_command(struct drill *drill);
+void drill_print_shell_output(struct drill *drill);
+uint64_t drill_scale_time(const struct drill *drill, uint64_t elapsed_ns);
+void drill_refuse(struct drill *drill, const char *reason);
 void drill_continue_line(struct drill *drill);
 void drill_tick(struct drill *drill);
 /* Advances only the system, by one tick. Returns false if its session has failed. */

@@ -2,20 +2,34 @@
 #include "lab/base/files/alloc.h"
 #include "lab/modes/on_call/rules/drill/state.h"
 
+static void drill_free_checkpoint(struct drill_checkpoint *checkpoint)
+{
+    oncall_free_saved_state(checkpoint->console);
+    free(checkpoint->point);
+    free(checkpoint);
+}
+
+void drill_drop_checkpoints(struct drill *drill, uint32_t kept_count)
+{
+    while (drill->checkpoint_count > kept_count)
+        drill_free_checkpoint(drill->checkpoints[--drill->checkpoint_count]);
+}
+
 void drill_save_checkpoint(struct drill *drill, const struct shell *shell)
 {
     if (drill->line.has_checkpoint)
         return;
     if (drill->checkpoint_count == DRILL_UNDO_MAX) {
         /* The first one stays, so that no mistake is ever beyond the reach of `undo`. */
-        free(drill->checkpoints[1]);
+        drill_free_checkpoint(drill->checkpoints[1]);
         drill->checkpoint_count--;
         for (uint32_t i = 1; i < drill->checkpoint_count; i++)
             drill->checkpoints[i] = drill->checkpoints[i + 1];
     }
     drill_save_totals(drill);
     struct drill_checkpoint *checkpoint = xmalloc(sizeof *checkpoint);
-    *checkpoint = (struct drill_checkpoint){.time_ns = drill_now(drill),
+    *checkpoint = (struct drill_checkpoint){.point = rewind_point_take(drill_session(drill)),
+                                            .first_entry = drill->line.first_entry,
                                             .progress = drill->progress,
                                             .shell = *shell,
                                             .line = drill->line.text,
@@ -25,6 +39,8 @@ void drill_save_checkpoint(struct drill *drill, const struct shell *shell)
     for (uint32_t i = 0; i < drill->rule_count; i++)
         if (drill->rules[i].kind == DRILL_BLAME)
             checkpoint->blames[i] = drill_holds(drill, &drill->rules[i]);
+    if (drill_get_behavior(drill)->has_pager)
+        checkpoint->console = oncall_save_state(drill->console);
 
     drill->has_failed_here = false;
     drill->checkpoints[drill->checkpoint_count++] = checkpoint;
@@ -111,23 +127,23 @@ void drill_undo_lines(struct drill *drill, uint32_t count)
         drill->restored_index = index;
     }
 
-    if (!session_rewind(drill_session(drill), checkpoint->time_ns)) {
-        drill_refuse(drill, DRILL_TR(drill, "The earlier state could not be restored.",
-                                     "이전 상태를 복원하지 못했습니다."));
-        return;
-    }
+    rewind_point_restore(drill_session(drill), checkpoint->point);
     drill->has_failed_here = checkpoint->precedes_test && drill_verdict(drill) == DRILL_FAILED;
     drill->progress = checkpoint->progress;
     *drill_shell(drill) = checkpoint->shell;
     drill->hinted = "";
     /* The steps of the method stay ticked, because the learner remembers having looked. */
     evidence_forget_findings(&drill->console->evidence, drill_world(drill), 0);
+    if (checkpoint->console) {
+        oncall_restore_state(drill->console, checkpoint->console);
+        transcript_undo_since(drill->console, checkpoint->first_entry);
+    }
+
     transcript_printf(
         drill->console, ONCALL_STATUS,
         DRILL_TR(drill, "Restored the state before `%s`.", "`%s` 실행 전으로 되돌렸습니다."),
         checkpoint->line);
-    while (drill->checkpoint_count > index)
-        free(drill->checkpoints[--drill->checkpoint_count]);
+    drill_drop_checkpoints(drill, index);
     drill->line.has_checkpoint = false;
     drill_refresh(drill);
 }

@@ -102,6 +102,11 @@ void drill_decide_verdict(struct drill *drill)
 
 enum drill_verdict drill_verdict(const struct drill *drill)
 {
+    /* The alternatives can still excuse a defect, so a failure is known only after them. */
+    if (comparison_has_passed(drill->console))
+        return DRILL_PASSED;
+    if (drill->console->comparison_done)
+        return DRILL_FAILED;
     return drill->progress.verdict;
 }
 

@@ -1,9 +1,15 @@
-/* The table of on-call commands that `help` and the console list. */
+/* The lab commands that an advanced incident allows: their help, their completion and their start.
+ */
 #include "lab/modes/on_call/rules/play/on_call_state.h"
 
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/session/language/help.h"
+#include "lab/session/language/pasted.h"
+#include "lab/session/shell.h"
+
+#define HELP_BYTES 65536
 
 const struct words oncall_purposes[ONCALL_PURPOSES] = {
     {{"As on a real server", "실제 서버와 같은 명령"}},
@@ -44,6 +50,7 @@ const struct oncall_command oncall_commands[] = {
     {ONCALL_CHANGE, "start", "NAME", .summary = {{"a stopped process", "중지된 프로세스 시작"}}},
     {ONCALL_MANAGE, "wait", "",
      .summary = {{"fast-forward until something happens", "변화가 생길 때까지 빨리 감기"}}},
+    {ONCALL_MANAGE, "undo", "", .summary = {{"take back the last change", "마지막 변경 되돌리기"}}},
     {0}};
 
 bool oncall_lists_command(const struct oncall *oncall, const struct oncall_command *command)
@@ -51,15 +58,7 @@ bool oncall_lists_command(const struct oncall *oncall, const struct oncall_comma
     return !command->kind || component_next(oncall_world(oncall), 0, command->kind) != 0;
 }
 
-const char *command_summary(const struct oncall *oncall, const char *name)
-{
-    const struct oncall_command *command = oncall_commands;
-    while (command->name && strcmp(command->name, name) != 0)
-        command++;
-    return command->summary.in[oncall->options.language];
-}
-
-void commands_show_help(struct oncall *oncall)
+static void commands_show_list(struct oncall *oncall)
 {
     char help[4096];
     struct text text = TEXT(help);
@@ -110,7 +109,7 @@ static bool commands_show_setting_help(struct oncall *oncall, const char *topic)
 }
 
 /* The full page of a kind has hundreds of lines, which nobody can read during an incident. */
-bool commands_show_kind_help(struct oncall *oncall, const char *topic)
+static bool commands_show_kind_help(struct oncall *oncall, const char *topic)
 {
     char help[8192];
     struct text text = TEXT(help);
@@ -134,4 +133,142 @@ bool commands_show_kind_help(struct oncall *oncall, const char *topic)
         text_printf(&text, " %s", kind->parameters[i].name);
     transcript_add(oncall, ONCALL_OUTPUT, help);
     return true;
+}
+
+void commands_show_help(struct oncall *oncall, const char *topic)
+{
+    if (!*topic) {
+        commands_show_list(oncall);
+        return;
+    }
+    if (commands_show_kind_help(oncall, topic))
+        return;
+
+    struct text text = {xcalloc(HELP_BYTES, 1), HELP_BYTES, 0, false};
+    struct error error;
+    if (help_add(&text, topic, oncall->options.language, &error))
+        page_show_command_help(oncall, &text, topic);
+    else
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
+    free(text.at);
+}
+
+/* --- Running ---------------------------------------------------------------------------------- */
+
+/* Converts single quotes to double quotes in a `tell` command, because redis-cli accepts both. */
+static void convert_single_quotes(char *line)
+{
+    if (strncmp(line, "tell ", 5) != 0 || strchr(line, '"'))
+        return;
+    for (char *c = line; (c = strchr(c, '\'')) != NULL;)
+        *c = '"';
+}
+
+/* Lists the component's admin commands, for `tell NAME` without arguments. */
+static void show_admin_commands(struct oncall *oncall, uint32_t id)
+{
+    char buffer[2048];
+    struct text text = TEXT_CLEARED(buffer);
+    if (id)
+        help_tells_add(&text, component_kind(oncall_world(oncall), id));
+    transcript_add(
+        oncall, ONCALL_OUTPUT,
+        text.used
+            ? buffer
+            : ONCALL_TR(
+                  oncall,
+                  "This component has no admin tool. `show NAME` prints its settings and log.",
+                  "이 구성 요소에는 관리 도구가 없습니다. 설정과 로그는 `show NAME`으로 "
+                  "확인하세요."));
+}
+
+static bool has_admin_tool(const struct world *world, uint32_t component)
+{
+    return component_kind(world, component)->tell || component_kind(world, component)->tells;
+}
+
+void commands_run(struct oncall *oncall, const char *line)
+{
+    struct command command;
+    struct error error;
+    enum command_kind kind;
+    char buffer[COMMAND_BYTES];
+    snprintf(buffer, sizeof buffer, "%s", line);
+    if (!language_split(&command, buffer, 0, &error) ||
+        !rules_is_sql(oncall_world(oncall), &command))
+        convert_single_quotes(buffer); /* In SQL, single quotes have their own meaning. */
+    if (!language_split(&command, buffer, 0, &error) ||
+        !rules_classify(oncall, &command, &kind, &error)) {
+        diagnose_paste_error_in_line(&error, &command, buffer, PASTED_WORLD);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
+        return;
+    }
+    uint32_t component = rules_find_target(oncall_world(oncall), &command);
+    if (strcmp(command_word(&command, 0), "tell") == 0 && component &&
+        (command.count == 2 || !has_admin_tool(oncall_world(oncall), component)))
+        show_admin_commands(oncall, component);
+    else if (kind == COMMAND_KIND_UNAVAILABLE)
+        transcript_add_not_allowed(oncall, command_word(&command, 0));
+    else if (kind == COMMAND_KIND_CHANGE ||
+             (kind == COMMAND_KIND_TELL && !session_shell(oncall->session)->saves_output &&
+              rules_tell_changes(oncall_world(oncall), &command)))
+        change_submit(oncall, &command);
+    else
+        diagnostic_begin(oncall, &command, kind);
+}
+
+/* --- Completion ------------------------------------------------------------------------------- */
+
+static bool is_hidden_metric(void *user, const char *metric)
+{
+    (void)user;
+    return rules_is_secret_metric(metric);
+}
+
+static const char *no_variant(void *user, uint32_t i, const char **change)
+{
+    (void)user;
+    (void)i;
+    *change = NULL;
+    return NULL;
+}
+
+static const char *no_mark(void *user, uint32_t i)
+{
+    (void)user;
+    (void)i;
+    return NULL;
+}
+
+/* Filters the completions of a command name to those that are allowed on call. */
+struct filter {
+    const struct oncall *oncall;
+    language_candidate *candidate;
+    void *user;
+};
+
+static void offer_if_allowed(void *user, const char *word, const char *help)
+{
+    const struct filter *filter = user;
+    struct command command;
+    struct error error;
+    enum command_kind kind;
+    command_of(&command, word, (const char *)NULL);
+    if (rules_classify(filter->oncall, &command, &kind, &error) && kind != COMMAND_KIND_UNAVAILABLE)
+        filter->candidate(filter->user, word, help);
+}
+
+void commands_complete(struct oncall *oncall, const char *line, language_candidate *candidate,
+                       void *user)
+{
+    const struct language_names names = {.language = oncall->options.language,
+                                         .world = oncall_world(oncall),
+                                         .hidden = is_hidden_metric,
+                                         .variant = no_variant,
+                                         .mark = no_mark};
+    if (strchr(line + strspn(line, " "), ' '))
+        language_complete(&names, line, candidate, user);
+    else
+        language_complete(&names, line, offer_if_allowed,
+                          &(struct filter){oncall, candidate, user});
 }

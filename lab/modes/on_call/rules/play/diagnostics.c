@@ -389,5 +389,4 @@ void diagnostic_end(struct oncall *oncall)
         transcript_add(oncall, ONCALL_OUTPUT, text.at);
     free(text.at);
     diagnostic_explain_port(oncall, &diagnostic.command);
-    prompt_continue_chain(oncall);
 }

@@ -16,13 +16,13 @@ struct oncall_group {
     uint32_t rotations; /* The number of times that the roles have rotated. */
     bool is_active; /* If false, the names are only remembered, and one person is playing alone. */
 };
-struct oncall_group *oncall_group(struct oncall *oncall); /* Survives oncall_replay. */
+struct oncall_group *oncall_group(struct oncall *oncall); /* Survives drill_retry. */
 void oncall_group_join(struct oncall_group *group, const char *name);
 /* Returns the person who currently has this role, or "" if there is no group. In a group of two,
  * one person has two roles. */
 const char *oncall_role_person(const struct oncall *oncall, enum oncall_role role);
 
-/* --- Chat lines (chat_commands.c) ------------------------------------------------------------- */
+/* --- Chat lines ------------------------------------------------------------------------------- */
 
 enum oncall_line {
     ONCALL_LINE_SMALL_TALK,
@@ -30,20 +30,7 @@ enum oncall_line {
     ONCALL_LINE_PREDICTION,
     ONCALL_LINE_COMMAND
 };
-/* Classifies a chat line. A line without an author is a command, as if it were typed,
- * unless it starts with `#` or is a graph number. */
-enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *author,
-                                      const char *text);
-/* Queues a chat line. Returns false if the queue is full. */
-bool oncall_chat_enqueue(struct oncall *oncall, const char *author, const char *text);
-/* Runs the queued lines that are ready. A diagnostic command runs at once, but a change waits
- * until an empty line is typed. */
-void oncall_chat_run_queued(struct oncall *oncall);
 uint32_t oncall_chat_queued_count(const struct oncall *oncall);
-void oncall_chat_clear(struct oncall *oncall);
-/* Handles Esc by canceling the pending change or ending the questions of `#`. Returns false if
- * no question is open. */
-bool oncall_dismiss_question(struct oncall *oncall);
 
 /* --- Predictions (repair_predictions.c) ------------------------------------------------------- */
 

@@ -130,7 +130,7 @@ static void hints_add_repair(struct oncall *oncall, struct text *to,
     oncall->hints.has_named_repair = true;
 }
 
-void oncall_show_hint(struct oncall *oncall)
+static void hints_show(struct oncall *oncall)
 {
     char hint[4 * LINE_MAX_BYTES];
     struct text text = TEXT_CLEARED(hint);
@@ -162,12 +162,11 @@ void oncall_show_hint(struct oncall *oncall)
     oncall_end_wait(oncall);
 }
 
-void hints_request(struct oncall *oncall, const char *rest)
+void hints_request(struct oncall *oncall)
 {
     const uint64_t delay_ns = oncall->hint_count ? HINT_FOLLOW_UP_NS : HINT_DELAY_NS;
-    (void)rest;
     if (oncall->options.clock_waits) {
-        oncall_show_hint(oncall);
+        hints_show(oncall);
         return;
     }
     if (oncall->hint_ns != TIME_NEVER) {
@@ -202,7 +201,7 @@ void hints_deliver_due(struct oncall *oncall)
     if (oncall_now(oncall) >= oncall->hint_ns) {
         oncall->hint_ns = TIME_NEVER;
         if (oncall->stage != ONCALL_RESOLVED)
-            oncall_show_hint(oncall);
+            hints_show(oncall);
     }
     if (oncall_now(oncall) < hints_offer_ns(oncall))
         return;

@@ -23,7 +23,7 @@ struct hint_progress {
 
 /* --- hints.c ---------------------------------------------------------------------------------- */
 
-void hints_request(struct oncall *oncall, const char *rest);
+void hints_request(struct oncall *oncall);
 void hints_deliver_due(struct oncall *oncall); /* Delivers or offers the hints that are due. */
 uint64_t hints_next_ns(const struct oncall *oncall);
 

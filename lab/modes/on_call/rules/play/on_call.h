@@ -1,11 +1,9 @@
 /*
- * An on-call session, which runs an incident's world and exposes only what an on-call engineer
- * could see.
+ * What an on-call engineer can see of a running drill or incident: the transcript and, in an
+ * advanced incident, the page, the alerts, the graphs and the retrospective (retro.h).
  *
- * Its inputs are elapsed time and typed lines. Its outputs are the page, the alerts, the graphs,
- * the transcript and, at the end, the retrospective (retro.h). The screens, `--plain` and the tests
- * all drive this same object. It never reads the wall clock; the caller reports how much time has
- * passed. Nothing that it returns reveals the cause before the retrospective.
+ * All lines and all time go through the engine (../drill/drill.h). Nothing here reveals the cause
+ * before the retrospective.
  */
 #ifndef LAB_MODES_ON_CALL_RULES_PLAY_ON_CALL_H
 #define LAB_MODES_ON_CALL_RULES_PLAY_ON_CALL_H
@@ -27,11 +25,6 @@ struct oncall_options {
     bool clock_waits;
 };
 
-/* Builds the incident's world, without running its normal period yet. It takes ownership of the
- * incident, even on failure, when it returns NULL and sets `error`. */
-struct oncall *oncall_open(struct incident *incident, const struct oncall_options *options,
-                           struct error *error);
-void oncall_close(struct oncall *oncall);
 void oncall_set_language(struct oncall *oncall,
                          enum language language); /* Applies to future messages. */
 
@@ -50,17 +43,6 @@ enum oncall_stage oncall_stage(const struct oncall *oncall);
 const struct error *oncall_script_error(const struct oncall *oncall);
 
 /* --- Time ------------------------------------------------------------------------------------- */
-
-/* Reports that this much real time has passed. Simulated time advances by the same amount, or
- * faster in some stages. With `clock_waits`, it stands at the prompt and jumps to the end of a
- * running command. Processes at most about `budget` events, or any number if that is 0. */
-void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget);
-/* Advances the clock until the player can act: the page fires, a command returns, or a wait
- * ends. This is for line mode and tests, in which only commands consume time. */
-void oncall_advance_until_ready(struct oncall *oncall);
-
-/* Returns whether oncall_advance would move the clock. */
-bool oncall_is_clock_moving(const struct oncall *oncall);
 
 uint64_t oncall_now(const struct oncall *oncall); /* The simulated time. */
 /* The time of the first page, or TIME_NEVER before it. */
@@ -100,9 +82,6 @@ void oncall_delay_add(const struct oncall *oncall, struct text *to,
 void oncall_section_add(const struct oncall *oncall, struct text *to,
                         enum incident_section section);
 
-/* Acknowledges the page. */
-void oncall_acknowledge(struct oncall *oncall);
-
 /* --- Graphs of the monitor's scrapes ---------------------------------------------------------- */
 
 enum oncall_measure { ONCALL_OTHER, ONCALL_ERRORS, ONCALL_LATENCY };
@@ -125,17 +104,7 @@ uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, 
 
 /* --- The prompt ------------------------------------------------------------------------------- */
 
-/* Handles one typed line: a lab or shell command, an on-call command (wait, hint, resolve, ...),
- * `# a note`, or the answer to the open question. All output goes to the transcript
- * (oncall_entry). Returns false without accepting the line if the prompt is busy or closed. */
-bool oncall_submit_line(struct oncall *oncall, const char *line);
-/* Adds the next hint to the transcript, even while a program such as redis-cli has the prompt. */
-void oncall_show_hint(struct oncall *oncall);
 const char *oncall_host(const struct oncall *oncall); /* The host after `ssh HOST`, or "". */
-/* Returns whether the previous command is still running. oncall_cancel interrupts it, like
- * Ctrl-C. */
-bool oncall_busy(const struct oncall *oncall);
-void oncall_cancel(struct oncall *oncall);
 
 /* What the prompt currently expects. */
 enum oncall_prompt_state {
@@ -165,10 +134,6 @@ struct oncall_command {
 bool oncall_lists_command(const struct oncall *oncall, const struct oncall_command *command);
 extern const struct oncall_command oncall_commands[]; /* Ends with a NULL name. */
 extern const struct words oncall_purposes[ONCALL_PURPOSES];
-
-/* Lists the completions for the prompt. */
-void oncall_complete(struct oncall *oncall, const char *line, language_candidate *candidate,
-                     void *user);
 
 /* --- The transcript --------------------------------------------------------------------------- */
 

@@ -38,6 +38,7 @@
 
 /* --- page.c ----------------------------------------------------------------------------------- */
 
+void page_acknowledge(struct oncall *oncall);
 void page_append_text(struct oncall *oncall,
                       struct text *text); /* Appends the full text of the page. */
 
@@ -46,10 +47,11 @@ void page_show_command_help(struct oncall *oncall, struct text *help, const char
 
 /* --- commands.c ------------------------------------------------------------------------------- */
 
-void commands_show_help(struct oncall *oncall); /* Prints the output of `help`. */
-/* Lists the settings of a component or of a kind. Returns false if the topic is neither. */
-bool commands_show_kind_help(struct oncall *oncall, const char *topic);
-const char *command_summary(const struct oncall *oncall, const char *name);
+void commands_show_help(struct oncall *oncall, const char *topic); /* The topic may be "". */
+/* Starts the lab command of the transcript's last entry, or rejects it. */
+void commands_run(struct oncall *oncall, const char *line);
+void commands_complete(struct oncall *oncall, const char *line, language_candidate *candidate,
+                       void *user);
 
 /* --- transcript.c ----------------------------------------------------------------------------- */
 
@@ -64,11 +66,17 @@ struct transcript_entry {
     char *text;
     char author[ONCALL_NAME_BYTES];
     char host[NAME_BYTES], prompt[80];
-    bool canceled;
+    bool canceled, is_undone;
+    bool is_builtin; /* The command is one of the engine's own, such as `wait`. */
 };
 struct transcript_entry *
 transcript_last_command(struct oncall *oncall); /* Returns the last command, or NULL. */
 void transcript_add(struct oncall *oncall, enum oncall_kind kind, const char *text);
+/* Adds a command with its author, and with the present host and prompt. */
+struct transcript_entry *transcript_add_command(struct oncall *oncall, const char *text);
+/* Call this after a rewind. The entries stay on the console, but only notes and hints still count.
+ */
+void transcript_undo_since(struct oncall *oncall, uint32_t first);
 void transcript_printf(struct oncall *oncall, enum oncall_kind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Reports that something is unavailable until the retrospective. */
@@ -178,20 +186,15 @@ struct first_run {
 };
 
 struct oncall {
+    struct drill *drill; /* The engine that owns this state. */
     struct incident *incident;
     struct oncall_options options;
     struct session *session;
-    struct error script_error;
     enum oncall_stage stage;
 
     uint32_t first_visible_entry; /* `clear` has hidden the earlier ones. */
-    bool is_next_step;            /* The running command continues a program, and was not typed. */
-    char typed_host[NAME_BYTES], typed_prompt[80]; /* Where the running command was typed. */
     struct transcript_entry *transcript;
     uint32_t transcript_count, transcript_capacity;
-    /* The lines as typed. In contrast, the transcript has an entry for each command of a chain. */
-    char **history;
-    uint32_t history_count, history_capacity;
     struct text *capture; /* Receives the session's output. May be NULL. */
 
     /* When the learner's script ended, or TIME_NEVER while it is running. */
@@ -206,14 +209,10 @@ struct oncall {
     uint64_t polled_ns; /* When the alerts were last checked. */
 
     struct diagnostic diagnostic;
-    /* The pasted line that the shell is running, and its author. The text is empty if the line
-     * was typed. */
-    struct queued_line chain;
     struct pending_change pending_changes[PENDING_CHANGES_MAX];
     uint32_t pending_count;
     struct isolation isolations[PENDING_CHANGES_MAX];
     uint32_t isolation_count;
-    uint64_t wait_until_ns, resolved_until_ns;
     bool should_end_wait; /* Something happened that ends a wait. */
 
     enum oncall_prompt_state prompt_state;
@@ -240,7 +239,7 @@ struct oncall {
     struct queued_line *chat_queue;
     uint32_t chat_queue_count;
     char speaker[ONCALL_NAME_BYTES]; /* The author of the running line. */
-    bool pasted;
+    bool pasted;                     /* That line came from the chat queue. */
 
     /* When the colleague replies, and when the last change was made. */
     uint64_t hint_ns, changed_ns;
@@ -278,6 +277,14 @@ struct oncall {
     uint32_t ticket_count;
 };
 
+/* Builds the world without running it. It takes ownership of the incident, even on failure. */
+struct oncall *oncall_create(struct incident *incident, const struct oncall_options *options,
+                             struct error *error);
+void oncall_free(struct oncall *oncall);
+/* A saved state is valid until the retrospective. The engine rewinds the session itself. */
+struct oncall *oncall_save_state(const struct oncall *oncall);
+void oncall_restore_state(struct oncall *oncall, const struct oncall *saved);
+void oncall_free_saved_state(struct oncall *saved); /* Accepts NULL. */
 struct world *oncall_world(const struct oncall *oncall);
 /* Signals an event that should end a `wait`. */
 void oncall_end_wait(struct oncall *oncall);
@@ -311,8 +318,6 @@ void diagnostic_begin(struct oncall *oncall, const struct command *command, enum
 /* Waits before showing the shell's own output. */
 void diagnostic_wait(struct oncall *oncall, uint64_t wait_ns);
 void diagnostic_end(struct oncall *oncall);
-void prompt_continue_chain(
-    struct oncall *oncall); /* Continues with the commands after ; && or ||. */
 /* Returns whether the command's target is unreachable now. `reach` receives the reason, and how
  * long it takes to find out. */
 bool diagnostic_is_unreachable(const struct oncall *oncall, const struct command *command,
@@ -337,7 +342,9 @@ void spring_address_translate(const struct world *world, struct command *command
 bool prediction_request(struct oncall *oncall, const struct command *command);
 /* Takes the answer to a question that did not hold up its change. */
 void prediction_accept_offer(struct oncall *oncall, uint32_t graph);
-void prediction_read_line(struct oncall *oncall, const char *line);
+/* Returns true if the line has released the waiting command, and is itself the next command. */
+bool prediction_read_line(struct oncall *oncall, const char *line);
+bool prediction_dismiss_question(struct oncall *oncall); /* Returns false if none is open. */
 void prediction_hold_command(struct oncall *oncall,
                              unsigned graphs); /* Asks about the last command. */
 void prediction_record(struct oncall *oncall, const char *author, uint32_t graph);
@@ -382,21 +389,24 @@ void isolation_forget(struct oncall *oncall); /* Called when the script itself h
 /* --- alerts.c --------------------------------------------------------------------------------- */
 void alerts_poll(struct oncall *oncall);
 
-/* --- prompt.c --------------------------------------------------------------------------------- */
-/* Runs an on-call command. Returns false if the line is not one. */
-bool prompt_run_builtin(struct oncall *oncall, const char *line);
-bool prompt_is_builtin(
-    const char *line); /* Tests for an on-call command, such as `wait` or `hint`. */
-/* Lists the on-call commands that start with `line`. */
-void prompt_complete_builtin(const struct oncall *oncall, const char *line,
-                             language_candidate *candidate, void *user);
+/* --- notes.c ---------------------------------------------------------------------------------- */
+void notes_add(struct oncall *oncall, const char *author, const char *text);
+void notes_answer_question(struct oncall *oncall, const char *author, const char *answer);
+/* Returns false if the typed line is neither a note nor an answer to a note's question. */
+bool notes_take_line(struct oncall *oncall, const char *line);
 
 /* --- repair_comparison.c ---------------------------------------------------------------------- */
 void comparison_start_at_page(struct oncall *oncall);
 /* Called before each change, but acts only on the first. */
 void comparison_start_at_change(struct oncall *oncall);
 void comparison_sample_losses(struct oncall *oncall);
+struct comparison *comparison_save(const struct comparison *comparison);
+void comparison_restore(struct comparison *comparison, const struct comparison *saved);
+void comparison_free_saved(struct comparison *saved);
+bool comparison_has_passed(
+    const struct oncall *oncall); /* False until the player's row is known. */
 void comparison_close(struct oncall *oncall);
 bool retro_is_revealed(const struct oncall *oncall); /* The cause may be shown. */
+bool retro_start_replay(struct oncall *oncall, int64_t predicted_failures, struct error *error);
 
 #endif

@@ -158,7 +158,7 @@ static const struct transcript_entry *find_first_evidence(const struct oncall *o
     for (const struct transcript_entry *entry = oncall->transcript;
          entry < oncall->transcript + oncall->transcript_count; entry++) {
         if (entry->kind == ONCALL_TYPED)
-            typed = prompt_is_builtin(entry->text) || entry->is_change ? NULL : entry;
+            typed = entry->is_builtin || entry->is_change ? NULL : entry;
         if (entry->kind != ONCALL_OUTPUT || !typed || !strstr(entry->text, sign->word))
             continue;
         if (strlen(sign->word) < MIN_SIGN_BYTES ? text_same_key(typed->text, sign->command)
@@ -194,7 +194,7 @@ static void append_person_summary(const struct oncall *oncall, struct text *to, 
     unsigned inspections = 0, changes = 0, notes = 0, correct = 0, evaluated = 0;
     for (const struct transcript_entry *entry = oncall->transcript;
          entry < oncall->transcript + oncall->transcript_count; entry++) {
-        if (strcmp(entry->author, author) != 0 || entry->canceled || prompt_is_builtin(entry->text))
+        if (strcmp(entry->author, author) != 0 || entry->canceled || entry->is_builtin)
             continue;
         notes += entry->kind == ONCALL_NOTE;
         changes += entry->kind == ONCALL_TYPED && entry->is_change;

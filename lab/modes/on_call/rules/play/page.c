@@ -9,10 +9,8 @@
 
 #include "lab/modes/on_call/rules/play/verdict.h"
 
-void oncall_acknowledge(struct oncall *oncall)
+void page_acknowledge(struct oncall *oncall)
 {
-    if (oncall->stage != ONCALL_RINGING)
-        return;
     oncall->stage = ONCALL_WORKING;
     if (oncall->acknowledged_ns == TIME_NEVER)
         oncall->acknowledged_ns = oncall_now(oncall);
@@ -165,6 +163,11 @@ void page_show_command_help(struct oncall *oncall, struct text *help, const char
 struct oncall_group *oncall_group(struct oncall *oncall)
 {
     return &oncall->group;
+}
+
+uint32_t oncall_chat_queued_count(const struct oncall *oncall)
+{
+    return oncall->chat_queue_count;
 }
 
 void oncall_group_join(struct oncall_group *group, const char *name)

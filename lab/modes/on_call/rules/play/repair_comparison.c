@@ -172,6 +172,33 @@ void comparison_sample_losses(struct oncall *oncall)
     measure_player_losses(oncall, &sample->losses);
 }
 
+struct comparison *comparison_save(const struct comparison *comparison)
+{
+    struct comparison *saved = xmalloc(sizeof *saved);
+    *saved = *comparison;
+    saved->judge = judge_copy(comparison->judge);
+    return saved;
+}
+
+void comparison_restore(struct comparison *comparison, const struct comparison *saved)
+{
+    judge_close(comparison->judge);
+    comparison->judge = judge_copy(saved->judge);
+    comparison->applied_ns = saved->applied_ns;
+}
+
+void comparison_free_saved(struct comparison *saved)
+{
+    judge_close(saved->judge);
+    free(saved);
+}
+
+bool comparison_has_passed(const struct oncall *oncall)
+{
+    return (oncall->trial || oncall->comparison_done) &&
+           judge_passes(oncall->incident, &oncall->comparison->total);
+}
+
 void comparison_close(struct oncall *oncall)
 {
     if (!oncall->comparison)

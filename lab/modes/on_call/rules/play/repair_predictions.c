@@ -215,16 +215,6 @@ void prediction_accept_offer(struct oncall *oncall, uint32_t graph)
                           graphs[graph - 1].title);
 }
 
-/* Runs the waiting on-call command, which is already in the transcript under its author's name. */
-static void run_held_oncall_command(struct oncall *oncall)
-{
-    char word[sizeof oncall->held_builtin];
-    memcpy(word, oncall->held_builtin, sizeof word);
-    oncall->held_builtin[0] = 0;
-    oncall->prediction_count = oncall->first_open_prediction;
-    prompt_run_builtin(oncall, word);
-}
-
 static void run_held_command(struct oncall *oncall)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
@@ -234,8 +224,8 @@ static void run_held_command(struct oncall *oncall)
     uint32_t pending_before = oncall->pending_count;
     oncall->prompt_state = ONCALL_PROMPT_COMMAND;
     oncall->transcript[oncall->held_entry].at_ns = oncall_now(oncall);
-    if (oncall->held_builtin[0]) {
-        run_held_oncall_command(oncall);
+    if (oncall->held_builtin[0]) { /* The engine runs its own commands. */
+        oncall->prediction_count = oncall->first_open_prediction;
         return;
     }
     rules_append_change_kind(&held, &text);
@@ -248,7 +238,7 @@ static void run_held_command(struct oncall *oncall)
         oncall->pending_count > pending_before ? &oncall->pending_changes[pending_before] : NULL);
 }
 
-void prediction_read_line(struct oncall *oncall, const char *line)
+bool prediction_read_line(struct oncall *oncall, const char *line)
 {
     bool is_digit = line[0] >= '0' && line[0] <= '9' && !line[1];
     if (is_digit && line[0] <= '0' + ONCALL_GRAPHS) {
@@ -268,9 +258,9 @@ void prediction_read_line(struct oncall *oncall, const char *line)
     } else if (!oncall->needs_confirmation) { /* This is the next command, because answering is
                                                  optional. */
         run_held_command(oncall);
-        oncall_submit_line(oncall, line);
+        return true;
     } else if (line[0] == '#') {
-        transcript_add(oncall, ONCALL_NOTE, line + strspn(line, "# "));
+        notes_add(oncall, "", line + strspn(line, "# "));
     } else {
         transcript_add(
             oncall, ONCALL_REJECTED,
@@ -279,9 +269,10 @@ void prediction_read_line(struct oncall *oncall, const char *line)
                       "cancel it.",
                       "대기 중인 변경이 있습니다. 빈 줄에서 Enter로 실행하거나 Esc로 취소하세요."));
     }
+    return false;
 }
 
-bool oncall_dismiss_question(struct oncall *oncall)
+bool prediction_dismiss_question(struct oncall *oncall)
 {
     enum oncall_prompt_state state = oncall->prompt_state;
     oncall->prompt_state = ONCALL_PROMPT_COMMAND;

@@ -15,7 +15,6 @@
 void oncall_begin_retro(struct oncall *oncall)
 {
     oncall->stage = ONCALL_RETROSPECTIVE;
-    oncall->diagnostic.busy = false;
     oncall->prompt_state = ONCALL_PROMPT_COMMAND;
     oncall->offers_prediction = false;
     oncall->chat_queue_count = 0;
@@ -133,9 +132,9 @@ static void describe_graph_change(struct oncall *oncall, const struct transcript
 static bool belongs_in_timeline(const struct transcript_entry *entry)
 {
     return entry->kind == ONCALL_PAGED || entry->kind == ONCALL_ACKNOWLEDGED ||
-           (entry->kind == ONCALL_TYPED && !prompt_is_builtin(entry->text)) ||
-           entry->kind == ONCALL_NOTE || entry->kind == ONCALL_ALERT ||
-           entry->kind == ONCALL_COMPLETED || entry->kind == ONCALL_HINT;
+           (entry->kind == ONCALL_TYPED && !entry->is_builtin) || entry->kind == ONCALL_NOTE ||
+           entry->kind == ONCALL_ALERT || entry->kind == ONCALL_COMPLETED ||
+           entry->kind == ONCALL_HINT;
 }
 
 static int compare_by_time(const void *a, const void *b)
@@ -211,7 +210,7 @@ static uint32_t build_timeline(struct oncall *oncall)
                                                 .text = oncall->loss_events[i].description};
     for (uint32_t i = 0; i < oncall->transcript_count && count < TIMELINE_ENTRIES_MAX; i++) {
         const struct transcript_entry *entry = &oncall->transcript[i];
-        if (!belongs_in_timeline(entry))
+        if (entry->is_undone || !belongs_in_timeline(entry))
             continue;
         rows[count] = (struct timeline_entry){
             .at_ns = entry->at_ns, .text = entry->text, .author = entry->author};
@@ -258,7 +257,7 @@ uint32_t oncall_list_timeline(struct oncall *oncall, struct oncall_timeline_entr
 
 /* --- Replaying the incident ------------------------------------------------------------------- */
 
-bool oncall_replay(struct oncall *oncall, int64_t predicted_failures, struct error *error)
+bool retro_start_replay(struct oncall *oncall, int64_t predicted_failures, struct error *error)
 {
     if (oncall->stage != ONCALL_RETROSPECTIVE)
         return false;

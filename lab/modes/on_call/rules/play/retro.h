@@ -90,10 +90,7 @@ void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
 
 /* --- Replaying with the cause known ----------------------------------------------------------- */
 
-/* Restarts the same incident, with a prediction of how many requests will fail (-1 for none).
- * The graphs of the previous run are kept for comparison. */
-bool oncall_replay(struct oncall *oncall, int64_t predicted_failures, struct error *error);
-bool oncall_is_replay(const struct oncall *oncall); /* Returns whether this is such a replay. */
+bool oncall_is_replay(const struct oncall *oncall); /* It follows drill_retry. */
 int64_t oncall_replay_prediction(const struct oncall *oncall);
 /* Like oncall_points, but for the first run. */
 uint32_t oncall_first_run_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns,

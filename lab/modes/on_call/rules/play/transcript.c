@@ -18,15 +18,30 @@ void transcript_add(struct oncall *oncall, enum oncall_kind kind, const char *te
     struct transcript_entry *entry = &oncall->transcript[oncall->transcript_count++];
     *entry =
         (struct transcript_entry){.kind = kind, .at_ns = oncall_now(oncall), .text = xstrdup(text)};
-    if (kind == ONCALL_TYPED || kind == ONCALL_NOTE)
-        memcpy(entry->author, oncall->speaker, sizeof entry->author);
-    if (kind == ONCALL_TYPED) {
-        text_add(&TEXT(entry->host), oncall->typed_host);
-        text_add(&TEXT(entry->prompt), oncall->typed_prompt);
-    }
     size_t bytes = strlen(entry->text);
     while (bytes > 0 && entry->text[bytes - 1] == '\n')
         entry->text[--bytes] = 0;
+}
+
+struct transcript_entry *transcript_add_command(struct oncall *oncall, const char *text)
+{
+    transcript_add(oncall, ONCALL_TYPED, text);
+    struct transcript_entry *entry = transcript_last_command(oncall);
+    text_add(&TEXT(entry->author), oncall->speaker);
+    text_add(&TEXT(entry->host), oncall_host(oncall));
+    text_add(&TEXT(entry->prompt), oncall_program_prompt(oncall));
+    return entry;
+}
+
+void transcript_undo_since(struct oncall *oncall, uint32_t first)
+{
+    for (uint32_t i = first; i < oncall->transcript_count; i++) {
+        struct transcript_entry *entry = &oncall->transcript[i];
+        entry->at_ns = oncall_now(oncall);
+        entry->is_change = entry->took_effect = false;
+        if (entry->kind != ONCALL_NOTE && entry->kind != ONCALL_HINT)
+            entry->is_undone = entry->canceled = true;
+    }
 }
 
 void transcript_printf(struct oncall *oncall, enum oncall_kind kind, const char *format, ...)

@@ -3,6 +3,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
+#include "lab/modes/on_call/rules/drill/drill.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/base/paste/chat.h"
 #include "lab/main/open.h"
@@ -146,9 +147,9 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
     (void)state;
-    oncall_advance_until_ready(oncall);
-    oncall_acknowledge(oncall);
-    oncall_submit_line(oncall, "escalate");
+    drill_advance_until_ready(drill_of(oncall));
+    drill_acknowledge(drill_of(oncall));
+    drill_submit_line(drill_of(oncall), "escalate");
     on_call_sync_screen(&lab->model);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         press(lab, KEY_CODE_ENTER);

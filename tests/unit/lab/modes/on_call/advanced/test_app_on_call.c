@@ -282,7 +282,7 @@ static void a_click_keeps_the_line_that_is_being_typed(void **state)
     choose(lab, "print");
     choose(lab, "lb-1.");
     assert_string_equal(lab->model.field.text, "print lb-1.");
-    assert_false(oncall_busy(on_call_of(&lab->model)->oncall));
+    assert_false(drill_busy(drill_of(on_call_of(&lab->model)->oncall)));
     close_lab(lab);
 }
 
@@ -290,10 +290,10 @@ static void korean_input_mode_gets_a_notice(void **state)
 {
     (void)state;
     struct oncall *oncall = open_test_oncall();
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     assert_non_null(strstr(run_oncall_command(oncall, "노ㅙ lb-1"), "Korean input is on"));
     assert_non_null(strstr(run_oncall_command(oncall, "힌트"), "colleague"));
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void the_stored_retrospective_has_the_outcome(void **state)
@@ -304,7 +304,7 @@ static void the_stored_retrospective_has_the_outcome(void **state)
         char page[8192];
         struct oncall *oncall = open_test_oncall();
         oncall_set_language(oncall, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
-        oncall_acknowledge(oncall);
+        drill_acknowledge(drill_of(oncall));
         run_oncall_command(oncall, "start api-1");
         run_oncall_command(oncall, "wait");
         run_oncall_command(oncall, end_commands[i]);
@@ -314,7 +314,7 @@ static void the_stored_retrospective_has_the_outcome(void **state)
             ;
         oncall_markdown(oncall, &TEXT(page));
         assert_int_equal(oncall_outcome_read(page), i < 2 ? ONCALL_ESCALATED : 1);
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
     assert_int_equal(oncall_outcome_read("# Pages fail.\n\nYour way met every goal"), 0);
 }

@@ -229,24 +229,26 @@ static void conversation_is_not_treated_as_a_command(void **state)
     (void)state;
     struct oncall *oncall = open_test_oncall();
     for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
-        assert_int_equal(oncall_classify_line(oncall, "minsu", notes[i]), ONCALL_LINE_NOTE);
+        assert_int_equal(drill_chat_classify(drill_of(oncall), "minsu", notes[i]),
+                         ONCALL_LINE_NOTE);
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-        assert_int_equal(oncall_classify_line(oncall, "minsu", commands[i]), ONCALL_LINE_COMMAND);
-    oncall_close(oncall);
+        assert_int_equal(drill_chat_classify(drill_of(oncall), "minsu", commands[i]),
+                         ONCALL_LINE_COMMAND);
+    drill_close(drill_of(oncall));
 }
 
 static void no_prediction_is_requested_for_normal_graphs(void **state)
 {
     (void)state;
     struct oncall *oncall = open_test_oncall();
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "start api-1");
     assert_true(oncall_predictable_graphs(oncall) & 2);
     run_oncall_command(oncall, "");
-    oncall_advance(oncall, 30 * SECOND_NS, 0);
+    run_oncall_command(oncall, "sleep 30");
     run_oncall_command(oncall, "stop api-2");
     assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_COMMAND);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
@@ -258,11 +260,12 @@ static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
     struct incident *incident =
         incident_open(OUTAGE_SOURCE_DIR "/on-call/02-now-and-then", LANGUAGE_EN, &TEXT(error_text));
     assert_non_null(incident);
-    struct oncall *oncall = oncall_open(incident, &(struct oncall_options){0}, &error);
+    struct oncall *oncall =
+        drill_console(drill_open_incident(incident, &(struct oncall_options){0}, &error));
     assert_non_null(oncall);
     for (int i = 0; i < 600 && oncall_stage(oncall) != ONCALL_RINGING; i++)
-        oncall_advance(oncall, SECOND_NS, 0);
-    oncall_acknowledge(oncall);
+        drill_advance(drill_of(oncall), SECOND_NS);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "stop worker");
     assert_int_equal(oncall_predictable_graphs(oncall), 1);
     run_oncall_command(oncall, "");
@@ -272,7 +275,7 @@ static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
     assert_string_equal(timeline[count - 1].text, "Escalated");
     assert_string_equal(timeline[count - 2].text, "stop worker");
     assert_string_equal(timeline[count - 2].graph_change, "");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void the_retrospective_can_share_the_incident(void **state)
@@ -281,7 +284,7 @@ static void the_retrospective_can_share_the_incident(void **state)
     struct error error;
     (void)state;
     struct oncall *oncall = open_test_oncall();
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "set lb-1 to=api-2");
     run_oncall_command(oncall, "");
     run_oncall_command(oncall, "escalate");
@@ -293,7 +296,7 @@ static void the_retrospective_can_share_the_incident(void **state)
     assert_true(fread(contents, 1, sizeof contents - 1, file) > 0);
     assert_int_equal(fclose(file) | unlink(name) | chdir(folder), 0);
     assert_non_null(strstr(contents, "set lb-1 to=api-2"));
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 int main(void)

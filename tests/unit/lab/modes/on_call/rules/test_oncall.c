@@ -88,8 +88,8 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     uint32_t count;
     (void)state;
     /* The page has not been acknowledged. */
-    assert_false(oncall_submit_line(oncall, "tell lb-1 show stat"));
-    oncall_acknowledge(oncall);
+    assert_false(drill_submit_line(drill_of(oncall), "tell lb-1 show stat"));
+    drill_acknowledge(drill_of(oncall));
     assert_says(run_oncall_command(oncall, "tell lb-1 show stat"), "DOWN");
     assert_says(run_oncall_command(oncall, "resolve"), "still active");
     run_oncall_command(oncall, "set lb-1 to=api-2");
@@ -117,7 +117,7 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     assert_true(result.investigation.totals[INCIDENT_FAILED] > 0);
     assert_true(result.recovered_ns != TIME_NEVER);
     assert_incident_is_saved(oncall);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void a_wrong_response_leaves_the_alert_firing(void **state)
@@ -127,7 +127,7 @@ static void a_wrong_response_leaves_the_alert_firing(void **state)
     uint32_t count;
     struct error error;
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "restart lb-1");
     run_oncall_command(oncall, "1");
     assert_says(run_oncall_command(oncall, "wait 61s"), "Graph 1 (Refused)");
@@ -144,12 +144,12 @@ static void a_wrong_response_leaves_the_alert_firing(void **state)
     oncall_markdown(oncall, &text);
     assert_says(page, "restart lb-1");
     assert_says(page, "A plug.");
-    assert_true(oncall_replay(oncall, 100, &error));
-    oncall_advance_until_ready(oncall);
+    assert_true(drill_retry(drill_of(oncall), 100, &error));
+    drill_advance_until_ready(drill_of(oncall));
     struct graph_point points[64];
     assert_int_equal(oncall_stage(oncall), ONCALL_RINGING);
     assert_true(oncall_first_run_points(oncall, 0, 0, TIME_NEVER, points, 64) > 10);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* --- The time that commands take -------------------------------------------------------------- */
@@ -158,7 +158,7 @@ static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **stat
 {
     struct oncall *oncall = open_test_oncall();
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     uint64_t start_s = now_seconds(oncall);
     assert_says(run_oncall_command(oncall, "print users.throughput"), "s ago)");
     assert_int_equal(now_seconds(oncall), start_s + 2);
@@ -174,14 +174,14 @@ static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **stat
     run_oncall_command(oncall, "");
     assert_says(run_oncall_command(oncall, "tell redis-1 PING"), "PONG");
     assert_says(run_oncall_command(oncall, "heal host-1"), "you disconnected");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void slow_commands_complete_later(void **state)
 {
     struct oncall *oncall = open_test_oncall();
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     assert_says(run_oncall_command(oncall, "add server api-3 on host-9"), "host-9");
     uint64_t ordered_at_s = now_seconds(oncall);
     run_oncall_command(oncall, "machine host-9");
@@ -197,7 +197,7 @@ static void slow_commands_complete_later(void **state)
     assert_says(run_oncall_command(oncall, "wait 5min"), "Completed: add server api-3 on host-9");
     assert_int_equal(now_seconds(oncall), ordered_at_s + 180);
     assert_says(run_oncall_command(oncall, "show api-3"), "on host-9");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* --- The retrospective's numbers -------------------------------------------------------------- */
@@ -219,7 +219,7 @@ static void a_slow_command_is_credited_when_it_completes(void **state)
     struct oncall_timeline_entry timeline[64];
     unsigned found = 0;
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "restart redis-1"); /* This takes 20 s. */
     run_oncall_command(oncall, "2");
     run_oncall_command(oncall, "start api-1");
@@ -236,7 +236,7 @@ static void a_slow_command_is_credited_when_it_completes(void **state)
             found += shows_change;
     }
     assert_int_equal(found, 3);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* One of two masters becomes a replica of the other, so writes go missing and some come back. */
@@ -255,7 +255,7 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
     struct oncall_result result;
     int64_t sum = 0;
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         run_oncall_command(oncall, lines[i]);
         if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
@@ -274,7 +274,7 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
     }
     assert_true(sum > 0);
     assert_int_equal(sum, result.total.totals[INCIDENT_LOST]);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* Clients with persistent connections send few requests, so their failures are failed connects. */
@@ -283,32 +283,32 @@ static void failed_connects_count_as_failures(void **state)
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
     struct oncall_result result;
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "wait 1min");
     end_and_evaluate(oncall);
     oncall_result(oncall, &result);
     assert_true(result.total.totals[INCIDENT_FAILED] > 1000);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void on_a_screen_only_commands_move_the_clock(void **state)
 {
     char message[256];
     const struct oncall_options options = {.clock_waits = true};
-    struct oncall *oncall = oncall_open(incident_open(incident_folder, LANGUAGE_EN, &TEXT(message)),
-                                        &options, &(struct error){0});
+    struct oncall *oncall = drill_console(drill_open_incident(
+        incident_open(incident_folder, LANGUAGE_EN, &TEXT(message)), &options, &(struct error){0}));
     (void)state;
-    oncall_advance_until_ready(oncall);
+    drill_advance_until_ready(drill_of(oncall));
     const uint64_t paged_ns = oncall_now(oncall);
-    oncall_advance(oncall, 3600 * SECOND_NS, 0);
-    oncall_acknowledge(oncall);
-    oncall_advance(oncall, 3600 * SECOND_NS, 0);
+    drill_advance(drill_of(oncall), 3600 * SECOND_NS);
+    drill_acknowledge(drill_of(oncall));
+    drill_advance(drill_of(oncall), 3600 * SECOND_NS);
     assert_says(run_oncall_command(oncall, "hint"), "Which servers?");
     assert_int_equal(oncall_now(oncall), paged_ns);
 
-    assert_true(oncall_submit_line(oncall, "tell redis-1 PING"));
-    oncall_advance(oncall, 1, 0);
-    assert_false(oncall_busy(oncall));
+    assert_true(drill_submit_line(drill_of(oncall), "tell redis-1 PING"));
+    drill_advance(drill_of(oncall), 1);
+    assert_false(drill_busy(drill_of(oncall)));
     assert_int_equal(oncall_now(oncall), paged_ns + 3 * SECOND_NS);
     run_oncall_command(oncall, "wait");
     assert_int_equal(oncall_now(oncall), paged_ns + 33 * SECOND_NS);
@@ -317,7 +317,7 @@ static void on_a_screen_only_commands_move_the_clock(void **state)
     run_oncall_command(oncall, "isolate host-1");
     assert_says(run_oncall_command(oncall, "ssh host-1"), "Connection timed out");
     assert_int_equal(oncall_now(oncall), paged_ns + 44 * SECOND_NS);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* --- Plain-text mode -------------------------------------------------------------------------- */
@@ -354,7 +354,7 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
     write_incident_file("world.lab", incident_world);
     unsigned gaps = 0;
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     while (now_seconds(oncall) < 45) {
         gaps +=
             strstr(run_oncall_command(oncall, "print users.last_latency_p99"), "no data") != NULL;
@@ -368,7 +368,7 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
     run_oncall_command(oncall, "wait 15s");
     oncall_graphs(oncall, graphs);
     assert_false(graphs[0].known);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void a_flush_loses_every_queued_job(void **state)
@@ -376,7 +376,7 @@ static void a_flush_loses_every_queued_job(void **state)
     (void)state;
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     struct oncall_result result;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     long queued =
         strtol(run_oncall_command(oncall, "tell redis-1 DBSIZE") + strlen("(integer)"), NULL, 10);
     assert_true(queued > 2000);
@@ -391,7 +391,7 @@ static void a_flush_loses_every_queued_job(void **state)
                             &(struct oncall_response){.losses = result.total});
     assert_string_equal(missed, "Missed: No acknowledged writes lost; The workers are running at "
                                 "the end; Serve all requests again");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void every_condition_has_a_description(void **state)
@@ -422,7 +422,7 @@ static void the_result_agrees_with_the_console(void **state)
     struct oncall_timeline_entry timeline[64];
     struct oncall_result result;
     char page[8192];
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     assert_says(run_oncall_command(oncall, "show api-1"), "not running");
     assert_null(strstr(run_oncall_command(oncall, "show api-2"), "not running"));
     run_oncall_command(oncall, "start api-1");
@@ -447,7 +447,7 @@ static void the_result_agrees_with_the_console(void **state)
     oncall_markdown(oncall, &TEXT_CLEARED(page));
     assert_says(page, "- Before you were paged: lost 0, failed ");
     assert_says(page, ",000 failed requests; Serve all requests again |");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 int main(void)

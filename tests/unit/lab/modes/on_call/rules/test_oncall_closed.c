@@ -55,14 +55,14 @@ static void every_other_command_is_rejected(void **state)
 {
     struct oncall *oncall = open_test_oncall();
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     for (const struct verb *verb = verbs; verb->name; verb++)
         if (!is_open(verb->name))
             assert_command_rejected(oncall, verb->name);
     for (const struct lab_command *row = lab_commands; row->name; row++)
         if (!is_open(row->name))
             assert_command_rejected(oncall, row->name);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void inspections_reveal_no_more_than_real_tools(void **state)
@@ -87,13 +87,13 @@ static void inspections_reveal_no_more_than_real_tools(void **state)
                                         "page"};
     struct oncall *oncall = open_test_oncall();
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         assert_reveals_nothing(run_oncall_command(oncall, lines[i]), lines[i]);
         assert_int_equal(oncall_prompt_state(oncall),
                          ONCALL_PROMPT_COMMAND); /* None of them is a change. */
     }
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void check_completion(void *user, const char *word, const char *help)
@@ -117,17 +117,17 @@ static void completion_and_the_page_reveal_nothing(void **state)
     for (uint32_t i = 0, count = oncall_list_delays(oncall, durations, 12); i < count; i++)
         assert_reveals_nothing(durations[i].commands, "prices");
     assert_reveals_nothing(console_output_since(oncall, 0), "the ringing phone");
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         char line[40];
         snprintf(line, sizeof line, "%s", lines[i]);
-        oncall_complete(oncall, line, check_completion, line);
+        drill_complete(drill_of(oncall), line, check_completion, line);
     }
     struct oncall_timeline_entry moment;
     struct oncall_response response;
     assert_int_equal(oncall_list_timeline(oncall, &moment, 1), 0);
     assert_int_equal(oncall_list_responses(oncall, &response, 1), 0);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* Returns how many characters of the command the list item matches, or 0 if it does not match. */
@@ -177,7 +177,8 @@ static void assert_listed_durations(const char *folder)
     snprintf(path, sizeof path, "%s/on-call/%s", OUTAGE_SOURCE_DIR, folder);
     struct incident *incident = incident_open(path, LANGUAGE_EN, &text);
     assert_non_null(incident);
-    struct oncall *oncall = oncall_open(incident, &(struct oncall_options){0}, &error);
+    struct oncall *oncall =
+        drill_console(drill_open_incident(incident, &(struct oncall_options){0}, &error));
     struct session *session = session_open(incident->script, strlen(incident->script),
                                            &(struct session_options){0}, &error);
     struct oncall_delay durations[12];
@@ -199,7 +200,7 @@ static void assert_listed_durations(const char *folder)
                          (unsigned long long)(listed_ns / SECOND_NS), line);
         }
     session_close(session);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void each_command_takes_the_listed_time(void **state)
@@ -238,7 +239,7 @@ static void sql_counts_as_an_inspection_or_a_change(void **state)
         "restore db-1 from=dump on=host-5"};
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/10-no-projects");
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     assert_null(strstr(run_oncall_command(oncall, "page"), "host-5"));
     assert_non_null(strstr(run_oncall_command(oncall, inspections[2]), "(0 rows)"));
     for (size_t i = 0; i < sizeof inspections / sizeof *inspections; i++)
@@ -247,14 +248,14 @@ static void sql_counts_as_an_inspection_or_a_change(void **state)
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         if (!counts_as_change(oncall, changes[i]))
             fail_msg("`%s` counts as a look", changes[i]);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void code_can_be_read_and_deployed(void **state)
 {
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/13-slow-shop");
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     assert_non_null(strstr(run_oncall_command(oncall, "show api-1"), "show checkout"));
     assert_non_null(strstr(run_oncall_command(oncall, "print api-1.pool_active"), " 20 ("));
     assert_false(counts_as_change(oncall, "set users route=browse"));
@@ -264,7 +265,7 @@ static void code_can_be_read_and_deployed(void **state)
     assert_non_null(strstr(run_oncall_command(oncall, "show checkout"), "5  call sms"));
     run_oncall_command(oncall, "wait 4m");
     assert_non_null(strstr(run_oncall_command(oncall, "show checkout"), "6  call sms"));
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 int main(void)

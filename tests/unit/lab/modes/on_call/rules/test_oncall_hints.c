@@ -33,7 +33,7 @@ static char **played_folders;
 static struct oncall *start_shift(const char *folder)
 {
     struct oncall *oncall = open_oncall_at(folder);
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     return oncall;
 }
 
@@ -49,7 +49,7 @@ static void type_lines(struct oncall *oncall, const char *lines)
     char copy[4096], *rest;
     text_add(&TEXT(copy), lines);
     for (char *line = strtok_r(copy, "\n`", &rest); line; line = strtok_r(NULL, "\n`", &rest)) {
-        oncall_acknowledge(oncall);
+        drill_acknowledge(drill_of(oncall));
         run_oncall_command(oncall, line);
         if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
             run_oncall_command(oncall, "");
@@ -112,7 +112,7 @@ static void the_fourth_hint_repairs_the_service(void **state)
         assert_mentions(hint, strstr(hint, "`resolve`") ? "`resolve`" : "nothing else");
         assert_recovers(oncall);
         assert_passes(oncall);
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
 }
 
@@ -129,7 +129,7 @@ static void every_response_can_be_typed(void **state)
             type_lines(oncall, commands);
             if (response->is_correct)
                 assert_recovers(oncall);
-            oncall_close(oncall);
+            drill_close(drill_of(oncall));
         }
 }
 
@@ -147,7 +147,7 @@ static void hints_skip_what_another_command_has_repaired(void **state)
         type_lines(oncall, "set api-1 calls_timeout=700ms");
         assert_recovers(oncall);
         assert_mentions(ask_colleague(oncall), "`resolve`");
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
 }
 
@@ -161,7 +161,7 @@ static void false_leads_name_the_next_step(void **state)
     type_lines(oncall, "stop sentinel-1");
     assert_mentions(ask_colleague(oncall), "`ssh sentinel-1 systemctl start sentinel-1`");
     assert_mentions(run_oncall_command(oncall, "set api-1 loops=8"), "`stop api-1`");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void the_diagram_shows_the_design_and_not_the_failover(void **state)
@@ -172,7 +172,7 @@ static void the_diagram_shows_the_design_and_not_the_failover(void **state)
     assert_mentions(
         run_oncall_command(oncall, "page"),
         "  users -> api-1 -> redis-1 -> redis-2 (replica)\n  sentinel-1 -> redis-1\nGoals: ");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static int two_part_setup(void **state)

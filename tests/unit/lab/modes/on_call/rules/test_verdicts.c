@@ -20,7 +20,7 @@ static void simulated_costs_cannot_be_changed(void **state)
                                            "set web queue=5"};
     struct oncall *oncall = open_test_oncall();
     (void)state;
-    oncall_acknowledge(oncall);
+    drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         const char *reply = run_oncall_command(oncall, refused[i]);
         if (!strstr(reply, "Change a real setting"))
@@ -34,7 +34,7 @@ static void simulated_costs_cannot_be_changed(void **state)
     }
     assert_string_equal(oncall->pending_changes[1].line,
                         "add server web on host-1 stack=netty service=5ms");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void added_load_does_not_dilute_downtime(void **state)
@@ -52,7 +52,7 @@ static void added_load_does_not_dilute_downtime(void **state)
         advance_attempt(&attempt, oncall->paged_ns + 40 * SECOND_NS).totals[INCIDENT_DOWNTIME],
         20 * SECOND_NS, 24 * SECOND_NS);
     judge_close(attempt.judge);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void a_route_keeps_its_cpu_time(void **state)
@@ -67,7 +67,7 @@ static void a_route_keeps_its_cpu_time(void **state)
     attempt_line(&attempt, "route render \"work 2ms; work 3ms\"");
     assert_int_equal(judge_violations(attempt.judge, attempt.session), 0);
     judge_close(attempt.judge);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void requests_must_reach_their_own_shard(void **state)
@@ -106,7 +106,7 @@ static void requests_must_reach_their_own_shard(void **state)
     const struct incident_losses losses = advance_attempt(&attempt, now_ns + 50 * SECOND_NS);
     assert_in_range(losses.totals[INCIDENT_FAILED] - failed, 400, 600);
     judge_close(attempt.judge);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **state)
@@ -131,7 +131,7 @@ static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **state)
         struct oncall *oncall = open_test_oncall();
         for (size_t k = 0; k < sizeof setup / sizeof *setup; k++)
             assert_true(session_line(oncall->session, setup[k], &(struct error){0}));
-        oncall_acknowledge(oncall);
+        drill_acknowledge(drill_of(oncall));
 
         for (const char *const *line = rows[i].lines; *line; line++) {
             run_oncall_command(oncall, *line);
@@ -145,7 +145,7 @@ static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **state)
         oncall_verdict_add(oncall, &TEXT_CLEARED(verdict));
         if ((strstr(verdict, rows[i].remark) != NULL) != rows[i].is_expected)
             fail_msg("row %zu: %s", i, verdict);
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
 }
 

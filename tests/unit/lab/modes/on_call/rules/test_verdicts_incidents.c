@@ -114,7 +114,7 @@ static void try_loopholes(const char *folder)
     assert_verdict(incident, judge_prefers(incident, &prompt, &losses));
     assert_verdict(incident, judge_passes(incident, &losses) == !minutes);
     judge_close(idle.judge);
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void no_incident_rewards_waiting_or_switching_off(void **state)
@@ -154,7 +154,7 @@ static void a_change_must_preserve_the_work_and_the_alerts(void **state)
         if (rows[i].incident) {
             char folder[512];
             snprintf(folder, sizeof folder, OUTAGE_SOURCE_DIR "/on-call/%s", rows[i].incident);
-            oncall_close(oncall);
+            drill_close(drill_of(oncall));
             oncall = open_oncall_at(folder);
         }
         struct attempt paged = {oncall->incident, oncall->session,
@@ -167,7 +167,7 @@ static void a_change_must_preserve_the_work_and_the_alerts(void **state)
         assert_true(failed >= 100 || !(rows[i].violations & (DEFECT_WORK | DEFECT_TRAFFIC)));
         judge_close(paged.judge);
     }
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 static void the_visible_goals_hide_the_cause(void **state)
@@ -177,7 +177,7 @@ static void the_visible_goals_hide_the_cause(void **state)
     (void)state;
     assert_int_equal(oncall_list_goals(oncall, goals), 4);
     assert_string_equal(goals[1].text, "Fix the cause");
-    oncall_close(oncall);
+    drill_close(drill_of(oncall));
 }
 
 /* The fixture's limit covers only five seconds of the outage, so it is raised for a player. */
@@ -198,7 +198,7 @@ static void the_console_gives_the_same_verdicts(void **state)
         struct oncall *oncall = open_test_oncall();
         struct shared_result shared;
         char text[1024], error[256];
-        oncall_acknowledge(oncall);
+        drill_acknowledge(drill_of(oncall));
         for (const char *const *command = rows[i].lines; *command; command++) {
             run_oncall_command(oncall, *command);
             if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
@@ -214,7 +214,7 @@ static void the_console_gives_the_same_verdicts(void **state)
         shared_result_line_add(oncall, &TEXT_CLEARED(text));
         assert_true(shared_result_parse(oncall, text, &shared, &TEXT_CLEARED(error)));
         assert_int_equal(shared.missed_goal, rows[i].missed_goal);
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
 }
 
@@ -233,7 +233,7 @@ static void a_passing_response_may_be_only_relief(void **state)
         struct oncall_response player = {0};
         text_printf(&TEXT(text), OUTAGE_SOURCE_DIR "/on-call/%s", rows[i].folder);
         struct oncall *oncall = open_oncall_at(text);
-        oncall_acknowledge(oncall);
+        drill_acknowledge(drill_of(oncall));
         run_oncall_command(oncall, rows[i].line);
         run_oncall_command(oncall, "");
         run_oncall_command(oncall, "escalate");
@@ -244,7 +244,7 @@ static void a_passing_response_may_be_only_relief(void **state)
         if (!player.goals_met || !strstr(text, rows[i].remark) ||
             strstr(text, rows[i].other_remark))
             fail_msg("%s: %s", rows[i].line, text);
-        oncall_close(oncall);
+        drill_close(drill_of(oncall));
     }
 }
 

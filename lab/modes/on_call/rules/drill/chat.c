@@ -2,7 +2,7 @@
  * Classifies the lines pasted from the group's chat as commands, predictions, notes or small talk,
  * and runs them in order.
  */
-#include "lab/modes/on_call/rules/play/on_call_state.h"
+#include "lab/modes/on_call/rules/drill/state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -62,10 +62,10 @@ static bool is_conversation(const char *text)
 }
 
 /* "wait" and "wait 2m" are on-call commands, but "wait what" and "resolve it" are not. */
-static bool is_oncall_command(const char *text)
+static bool is_oncall_command(const struct drill *drill, const char *text)
 {
     const char *last = strrchr(text, ' ');
-    if (!prompt_is_builtin(text))
+    if (!drill_find_builtin(drill, text))
         return false;
     return !last || (last == strchr(text, ' ') &&
                      ((last[1] >= '0' && last[1] <= '9') || first_word_is_in(text, "help")));
@@ -105,7 +105,7 @@ static bool is_command(const struct oncall *oncall, const char *text)
     struct command command;
     struct error error;
     enum command_kind kind;
-    if (is_oncall_command(text))
+    if (is_oncall_command(oncall->drill, text))
         return true;
     if (is_conversation(text))
         return false;
@@ -122,31 +122,36 @@ static bool is_command(const struct oncall *oncall, const char *text)
            (first_word_is_in(text, "add cluster") && mentions_component(oncall, object));
 }
 
-enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *author,
-                                      const char *text)
+enum oncall_line drill_chat_classify(const struct drill *drill, const char *author,
+                                     const char *text)
 {
     if (text[0] == '#')
         return text[1 + strspn(text + 1, " ")] ? ONCALL_LINE_NOTE : ONCALL_LINE_SMALL_TALK;
     if (parse_graph_number(text) >= 0)
         return ONCALL_LINE_PREDICTION;
-    if (!author[0] || is_command(oncall, text))
+    if (!author[0] || is_command(drill->console, text))
         return ONCALL_LINE_COMMAND;
     return chat_is_small_talk(text) ? ONCALL_LINE_SMALL_TALK : ONCALL_LINE_NOTE;
 }
 
 /* --- Running the queued lines ----------------------------------------------------------------- */
 
-bool oncall_chat_enqueue(struct oncall *oncall, const char *author, const char *text)
+bool drill_chat_enqueue(struct drill *drill, const char *author, const char *text)
 {
-    if (oncall->chat_queue_count == MAX_QUEUED_CHAT_LINES)
+    struct oncall *oncall = drill->console;
+    if (drill_is_resuming(drill) || oncall->chat_queue_count == MAX_QUEUED_CHAT_LINES)
         return false;
     if (!oncall->chat_queue)
         oncall->chat_queue = xcalloc(MAX_QUEUED_CHAT_LINES, sizeof *oncall->chat_queue);
     struct queued_line *line = &oncall->chat_queue[oncall->chat_queue_count++];
     snprintf(line->author, sizeof line->author, "%s", author);
     snprintf(line->text, sizeof line->text, "%s", text);
-    line->kind = oncall_classify_line(oncall, author, text);
-    oncall_group_join(&oncall->group, author);
+    line->kind = drill_chat_classify(drill, line->author, line->text);
+
+    char record[sizeof line->author + sizeof line->text];
+    text_printf(&TEXT(record), "%s\n%s", line->author, line->text);
+    drill_journal_append(drill, DRILL_INPUT_CHAT_LINE, record);
+    oncall_group_join(&oncall->group, line->author);
     return true;
 }
 
@@ -179,32 +184,18 @@ static void collect_predictions(struct oncall *oncall)
     }
 }
 
-static void run_chat_command(struct oncall *oncall, const char *text)
+static void run_chat_line(struct drill *drill, const struct queued_line *line)
 {
-    oncall->prompt_state = ONCALL_PROMPT_COMMAND;
-    if (!prompt_is_builtin(text) || first_word_is_in(text, "help page hint 도움말 호출 힌트")) {
-        oncall_submit_line(oncall, text);
-        return;
-    }
-    session_shell(oncall->session)->rest[0] = 0;
-    /* The command advances time, so it needs confirmation. */
-    snprintf(oncall->held_builtin, sizeof oncall->held_builtin, "%s", text);
-    transcript_add(oncall, ONCALL_TYPED, text);
-    prediction_hold_command(oncall, 0);
-}
-
-static void run_chat_line(struct oncall *oncall, const struct queued_line *line)
-{
+    struct oncall *oncall = drill->console;
+    struct shell *shell = drill_shell(drill);
     const char *note = line->text + strspn(line->text, "# ");
-    snprintf(oncall->speaker, sizeof oncall->speaker, "%s", line->author);
-    oncall->pasted = true;
-    struct shell *shell = session_shell(oncall->session);
-    if (shell->reader.is_incomplete && oncall->stage == ONCALL_WORKING &&
-        strcmp(line->author, oncall->chain.author) == 0) {
-        oncall_submit_line(oncall, line->text);
+    if (shell->reader.is_incomplete && strcmp(line->author, oncall->speaker) == 0) {
+        drill_start_line(drill, line->author, line->text);
     } else if (line->kind == ONCALL_LINE_COMMAND) {
         shell_discard_input(shell); /* Nobody completes another person's command. */
-        run_chat_command(oncall, line->text);
+        oncall->prompt_state = ONCALL_PROMPT_COMMAND;
+        if (line->text[strspn(line->text, " ")])
+            drill_start_line(drill, line->author, line->text);
     } else if (line->kind == ONCALL_LINE_PREDICTION) {
         transcript_printf(oncall, ONCALL_STATUS,
                           ONCALL_TR(oncall,
@@ -212,35 +203,62 @@ static void run_chat_line(struct oncall *oncall, const struct queued_line *line)
                                     "대기 중인 변경이 없어 예측(%s)을 무시했습니다."),
                           line->text);
     } else if (line->kind == ONCALL_LINE_NOTE && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
-        oncall_submit_line(oncall, note);
+        notes_answer_question(oncall, line->author, note);
     } else if (line->kind == ONCALL_LINE_NOTE) {
-        transcript_add(oncall, ONCALL_NOTE, note);
+        notes_add(oncall, line->author, note);
     }
-    oncall->speaker[0] = 0;
-    oncall->pasted = false;
 }
 
-void oncall_chat_run_queued(struct oncall *oncall)
+/* The rest of a pasted script depends on a refused command, but other people's messages do not. */
+static void discard_paste_after_refusal(struct drill *drill)
 {
+    struct oncall *oncall = drill->console;
+    if (!drill_was_refused(drill) || !oncall->pasted || oncall->speaker[0])
+        return;
+
+    if (oncall->chat_queue_count)
+        transcript_add(oncall, ONCALL_STATUS,
+                       DRILL_TR(drill, "The remaining lines were discarded.",
+                                "나머지 줄은 실행하지 않았습니다."));
+    oncall->chat_queue_count = 0;
+    if (!drill_busy(drill) && oncall->prompt_state != ONCALL_PROMPT_PREDICTION)
+        oncall->pasted = false; /* A later paste has nothing to do with that command. */
+}
+
+void drill_chat_continue(struct drill *drill)
+{
+    struct oncall *oncall = drill->console;
     while (oncall->stage == ONCALL_WORKING) {
-        if (oncall->prompt_state == ONCALL_PROMPT_PREDICTION)
+        discard_paste_after_refusal(drill);
+        const bool is_held = oncall->prompt_state == ONCALL_PROMPT_PREDICTION;
+        if (is_held)
             collect_predictions(oncall);
-        /* Notes never wait. */
-        bool must_wait = oncall->prompt_state == ONCALL_PROMPT_PREDICTION;
-        if (!oncall->chat_queue_count || oncall->diagnostic.busy ||
-            (must_wait && oncall->chat_queue[0].kind != ONCALL_LINE_NOTE))
+
+        /* Notes never wait for a change. */
+        if (!oncall->chat_queue_count || drill_busy(drill) ||
+            (is_held && oncall->chat_queue[0].kind != ONCALL_LINE_NOTE))
             return;
         const struct queued_line line = dequeue_chat_line(oncall, 0);
-        run_chat_line(oncall, &line);
+        run_chat_line(drill, &line);
     }
 }
 
-uint32_t oncall_chat_queued_count(const struct oncall *oncall)
+void drill_chat_run(struct drill *drill)
 {
-    return oncall->chat_queue_count;
+    const uint32_t count = drill->console->chat_queue_count;
+    if (!count || drill_is_resuming(drill))
+        return;
+
+    drill_chat_continue(drill);
+    if (drill->console->chat_queue_count != count)
+        drill_journal_append(drill, DRILL_INPUT_CHAT_RUN, "");
 }
 
-void oncall_chat_clear(struct oncall *oncall)
+void drill_chat_clear(struct drill *drill)
 {
-    oncall->chat_queue_count = 0;
+    if (!drill->console->chat_queue_count || drill_is_resuming(drill))
+        return;
+
+    drill_journal_append(drill, DRILL_INPUT_CHAT_CLEAR, "");
+    drill->console->chat_queue_count = 0;
 }
