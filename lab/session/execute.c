@@ -4,6 +4,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/session/language/chain.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/session_state.h"
 
@@ -44,12 +45,6 @@ static bool unknown_command(const char *name, unsigned word, struct error *error
                      best);
 }
 
-static bool names_variant(const char *word)
-{
-    size_t bytes = strlen(word);
-    return bytes > 1 && word[bytes - 1] == ':';
-}
-
 bool session_would_change(const char *line)
 {
     struct command command;
@@ -57,7 +52,7 @@ bool session_would_change(const char *line)
     unsigned first = 0;
     if (!language_split(&command, line, 0, &error) || command.count == 0)
         return false;
-    if (names_variant(command_word(&command, 0)) && command.count > 1)
+    if (is_variant_prefix(command_word(&command, 0)) && command.count > 1)
         first = 1;
     const char *name = command_word(&command, first);
     const struct lab_command *row = lab_command_find(name);
@@ -70,7 +65,7 @@ bool command_check(const struct command *command, unsigned from, bool scheduled,
                    struct error *error)
 {
     for (;;) {
-        if (names_variant(command_word(command, from)))
+        if (is_variant_prefix(command_word(command, from)))
             from++;
         if (from >= command->count)
             return error_set(error, ERROR_MISSING_COMMAND, (uint16_t)(command->count - 1),
@@ -340,7 +335,7 @@ bool session_execute(struct session *session, const struct command *command, uin
                                 options->leaves_out(options->leaves_out_user, command)))
         return true;
     warnings_check_earlier(session);
-    bool prefixed = names_variant(command_word(command, 0));
+    bool prefixed = is_variant_prefix(command_word(command, 0));
     if (prefixed && source != SOURCE_DUE)
         session_settle(session);
     if (prefixed && !variant_take(session, command, &tail, &call))
@@ -364,7 +359,7 @@ bool session_due_again(void *user, struct world *world, const struct command *co
     char nothing[1];
     struct text answer = TEXT(nothing);
     const char *name = command_word(command, 0);
-    if (names_variant(name)) {
+    if (is_variant_prefix(name)) {
         size_t bytes = strlen(name) - 1;
         if (variant_find(place->session, name, bytes) != place->variant &&
             !variant_is_kept(place->session, name, bytes))

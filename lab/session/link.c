@@ -34,7 +34,8 @@ char *link_pack(const char *script, size_t bytes)
     if (deflate(&stream, Z_FINISH) != Z_STREAM_END)
         abort();
     store_script_crc(stream.next_out, script, bytes);
-    char *encoded = base64_encode(packed, stream.total_out + CRC_BYTES, BASE64_URL);
+    const size_t count = stream.total_out + CRC_BYTES;
+    char *encoded = base64_encode(xmalloc(BASE64_ENCODED_BYTES(count)), packed, count, BASE64_URL);
     deflateEnd(&stream);
     free(packed);
     return encoded;

@@ -3,17 +3,16 @@
 
 #include <string.h>
 
-#include "lab/base/files/alloc.h"
 #include "sim/engine/ascii.h"
 
 static const char *const base64_letters[] = {
     [BASE64_STANDARD] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/",
     [BASE64_URL] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"};
 
-char *base64_encode(const void *bytes, size_t count, enum base64_alphabet alphabet)
+char *base64_encode(char *encoded, const void *bytes, size_t count, enum base64_alphabet alphabet)
 {
     const char *letters = base64_letters[alphabet];
-    char *encoded = xmalloc(count / 3 * 4 + 5), *to = encoded;
+    char *to = encoded;
     unsigned accumulator = 0, bits = 0;
     for (size_t i = 0; i < count; i++) {
         accumulator = (accumulator & 0xff) << 8 | ((const unsigned char *)bytes)[i];

@@ -141,7 +141,6 @@ static void apply_next_fault(struct experiment_run *run)
         run->next_judgment_ns = fault->time_ns + TROUBLE_POLL_NS;
     }
     if (is_possible) {
-        run->result.damage_before[run->next_fault] = measure_damage(run);
         experiment_run_record_operation(run, operation);
         run_operation_commands(run, operation);
     } else {

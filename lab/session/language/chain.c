@@ -6,7 +6,7 @@
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
 
-static bool is_variant_prefix(const char *word)
+bool is_variant_prefix(const char *word)
 {
     return strlen(word) > 1 && word[strlen(word) - 1] == ':';
 }

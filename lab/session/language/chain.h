@@ -22,4 +22,7 @@ bool command_chain_next(struct command_chain *chain, struct command *command);
 unsigned command_chain_word(const struct command_chain *chain, const struct command *command,
                             unsigned word);
 
+/* Returns whether the word has the form `NAME:`. */
+bool is_variant_prefix(const char *word);
+
 #endif

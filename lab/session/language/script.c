@@ -18,19 +18,13 @@ static enum script_timing timing_of(const char *word)
     return TIMING_NOW;
 }
 
-static bool names_a_variant(const char *word)
-{
-    size_t bytes = strlen(word);
-    return bytes > 1 && word[bytes - 1] == ':';
-}
-
 /* The variant may come before or after the time. */
 static void read_prefixes(struct script_line *line)
 {
     unsigned first = 0;
     while (first < line->whole.count) {
         const char *word = command_word(&line->whole, first);
-        if (names_a_variant(word) && !line->variant[0]) {
+        if (is_variant_prefix(word) && !line->variant[0]) {
             text_add_bytes(&TEXT(line->variant), word, strlen(word) - 1);
             first++;
         } else if (line->timing == TIMING_NOW && timing_of(word) != TIMING_NOW) {
@@ -145,7 +139,7 @@ static bool command_matches(const struct command *command, const char *name, con
         const struct lab_command *definition = lab_command_find(word);
         if (strcmp(word, name) == 0)
             return !argument || strcmp(command_word(command, i + 1), argument) == 0;
-        if (!names_a_variant(word) && !(definition && definition->holds))
+        if (!is_variant_prefix(word) && !(definition && definition->holds))
             return false;
         i += definition ? definition->holds : 1;
         if (strcmp(word, "variant") == 0) {

@@ -6,8 +6,7 @@
 #include "lab/judge/run.h"
 #include "lab/tools/review/review.h"
 
-#define UNRELATED  "unrelated" /* The client whose requests need no backend. */
-#define TR(en, ko) tr(review->options.language, en, ko)
+#define UNRELATED "unrelated" /* The client whose requests need no backend. */
 
 enum trial_type { TRIAL_CAPACITY, TRIAL_BASELINE, TRIAL_FAULT, TRIAL_SCRIPT };
 

@@ -1,5 +1,6 @@
 /* The terminal through ncurses. It keeps its own grid, and adds only the cells that changed. */
 #include "lab/tui/term/screen.h"
+#include "lab/base/files/alloc.h"
 #include "lab/base/words/base64.h"
 #include "lab/tui/term/screen_host.h"
 
@@ -326,7 +327,9 @@ void screen_copy(const char *text)
 {
     if (!screen.output)
         return;
-    char *encoded = base64_encode(text, strlen(text), BASE64_STANDARD);
+    const size_t bytes = strlen(text);
+    char *encoded =
+        base64_encode(xmalloc(BASE64_ENCODED_BYTES(bytes)), text, bytes, BASE64_STANDARD);
     fprintf(screen.output, "\033]52;c;%s\a", encoded);
     fflush(screen.output);
     free(encoded);

@@ -27,7 +27,7 @@ static char **file_at(struct incident_files *files, unsigned i)
 
 static void seal_write_base64(FILE *file, const char *at, size_t bytes)
 {
-    char *encoded = base64_encode(at, bytes, BASE64_STANDARD);
+    char *encoded = base64_encode(xmalloc(BASE64_ENCODED_BYTES(bytes)), at, bytes, BASE64_STANDARD);
     for (size_t i = 0, length = strlen(encoded); i < length; i += COLUMNS)
         fprintf(file, "%.*s\n", COLUMNS, encoded + i);
     free(encoded);
