@@ -91,7 +91,7 @@ bool judge_reach(struct session *session, uint64_t time_ns, uint64_t max_events)
     return true;
 }
 
-static bool judge_reach_script_end(struct session *session, uint64_t end_ns, uint64_t max_events)
+bool judge_reach_script_end(struct session *session, uint64_t end_ns, uint64_t max_events)
 {
     if (!judge_has_failed(session) && !session_approach(session, end_ns, max_events))
         return false;

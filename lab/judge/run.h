@@ -86,5 +86,7 @@ bool judge_ignore_failure(void *owner);
 bool judge_has_failed(const struct session *session);
 /* Returns true once all events up to this time have happened, or the session has failed. */
 bool judge_reach(struct session *session, uint64_t time_ns, uint64_t max_events);
+/* Does the same for the end of the script, given its session_usual_end(). */
+bool judge_reach_script_end(struct session *session, uint64_t end_ns, uint64_t max_events);
 
 #endif

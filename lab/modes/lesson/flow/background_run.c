@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/clock/task.h"
+#include "lab/judge/run.h"
 #include "lab/output/report/spof.h"
 
 struct background_run {
@@ -17,8 +18,7 @@ struct background_run {
 
 bool background_run_is_usable(const struct session *session)
 {
-    return session && session_state(session) != SESSION_FAILED &&
-           session_state(session) != SESSION_OVER;
+    return session && !judge_has_failed(session);
 }
 
 static bool step(struct model *model, void *state)
@@ -28,10 +28,8 @@ static bool step(struct model *model, void *state)
     if (background->search)
         return session_search_step(background->search, TASK_EVENTS, &(struct error){0}) ==
                SPOF_MORE;
-    if (!session_approach(background->session, background->end_ns, TASK_EVENTS))
+    if (!judge_reach_script_end(background->session, background->end_ns, TASK_EVENTS))
         return true;
-    if (background_run_is_usable(background->session))
-        session_finish(background->session, background->end_ns);
     if (background->needs_search && background_run_is_usable(background->session))
         background->search = session_search_open(background->session, 0);
     return background->search != NULL;
