@@ -26,12 +26,10 @@ bool picture_cases_look_alike(struct frame_context *frame);
 
 /* --- Fix -------------------------------------------------------------------------------------- */
 
-/* Draws one case of `frame` against the same case of `baseline`, which is "No change" at the
- * same moment. Its red and amber amounts read "1,480 → 0". To draw "No change" itself, pass NULL
- * as the baseline. `side` is 0 unless the frames have two cases. */
+/* Draws the first case of `frame` against that of `baseline`, which is "No change" at the same
+ * moment. Its red and amber amounts read "1,480 → 0". To draw "No change" itself, pass NULL as the
+ * baseline. */
 int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
-                          unsigned side, struct canvas *canvas, struct rect area);
-int picture_compared_rows(struct frame_context *frame, struct frame_context *baseline,
-                          unsigned side, const struct canvas *canvas, struct rect area);
+                          struct canvas *canvas, struct rect area);
 
 #endif

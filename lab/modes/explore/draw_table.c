@@ -1,7 +1,7 @@
 /* Describes the values of the selected setting, or the fixes, to the comparison table. */
+#include "lab/app/view/fix_list.h"
 #include "lab/modes/explore/layout.h"
 #include "lab/modes/explore/story/story.h"
-#include "lab/tui/ui/comparison_table.h"
 #include "sim/engine/minmax.h"
 
 #define COUNT_FIGURE_COLUMNS  6  /* "47,537" */
@@ -71,21 +71,6 @@ static int measure_tour_labels(const struct explore *explore, enum language lang
     return width;
 }
 
-/* The baseline has no digit, and cannot be selected until a response has run. */
-static void number_response_row(struct table_view *view, int index)
-{
-    struct ui_comparison_row *row = &view->rows[index];
-    const int choice = index - story_awaits_response(view->explore);
-    row->target = (struct spot){0};
-    if (choice >= 0)
-        row->target = choice_list_make_spot(choice);
-
-    if (index == 0)
-        text_add(&TEXT(row->mark), " ");
-    else
-        text_printf(&TEXT(row->mark), view->table.selected == index ? UI_YOU("%d") : "%d", index);
-}
-
 /* Adds a row with its label, and with the reason if it has no figures. */
 static void add_value_row(struct table_view *view, int value)
 {
@@ -97,8 +82,6 @@ static void add_value_row(struct table_view *view, int value)
     explore_append_row_label(&TEXT(row->label), explore, value, view->language);
     if (value == explore_get_selected_value(explore))
         view->table.selected = index;
-    if (story_lists_responses(explore))
-        number_response_row(view, index);
 
     const char *unsupported = explore_find_unsupported_reason(explore, value, view->language);
     if (unsupported)
@@ -397,8 +380,7 @@ static void add_fix_columns(struct table_view *view, const struct canvas *canvas
     else
         add_trouble_figures(view, canvas->phone);
 
-    view->table.verdicts =
-        (struct ui_comparison_column){tr(view->language, "Result", "결과"), FIXES_RESULT_COLUMNS};
+    view->table.verdicts.min_width = FIXES_RESULT_COLUMNS;
     view->table.short_verdict_width = canvas->phone ? 1 : FIXES_SHORT_RESULT_COLUMNS;
     for (int i = 0; i < view->table.row_count; i++) {
         if (!view->runs[i])
@@ -431,23 +413,15 @@ static void add_decision_columns(struct table_view *view, const int *values)
     }
 }
 
-/* A response cannot be judged without its cost. If a phone has no room for that column, the cost
- * takes the place of the bar below each label. */
-static void move_cost_below_labels(struct table_view *view, const struct canvas *canvas,
-                                   struct rect area)
+static void draw_responses(struct table_view *view, struct canvas *canvas, struct rect area)
 {
-    struct ui_comparison narrow = view->table;
-    narrow.figure_count = 1;
-    if (view->table.figure_count < 2 || area.rows <= 2 * view->table.row_count ||
-        ui_comparison_measure_labels(canvas, area.columns, &narrow) !=
-            ui_comparison_measure_labels(canvas, area.columns, &view->table))
-        return;
-
-    for (int i = 0; i < view->table.row_count; i++) {
-        struct ui_comparison_row *row = &view->rows[i];
-        if (view->runs[i] && !row->note[0])
-            text_printf(&TEXT(row->note), "%s %s", view->table.figures[1].heading, row->figures[1]);
-    }
+    struct fix_list list = {&view->table, view->rows, view->language,
+                            .is_choosing = story_awaits_response(view->explore)};
+    for (int i = 0; i < view->table.row_count; i++)
+        list.finished |= (uint64_t)(view->runs[i] != NULL) << i;
+    if (list.is_choosing && !canvas->phone && story_controls_run(view->explore))
+        view->table.labels.heading = tr(view->language, "What would you do?", "어떻게 대응할까요?");
+    fix_list_draw(canvas, area, &list);
 }
 
 /* --- The table -------------------------------------------------------------------------------- */
@@ -500,7 +474,6 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
     if (explore_shows_tour(explore) && !fixes_get_trouble(explore))
         view.table.labels.min_width = measure_tour_labels(explore, model->language);
     if (fixes_are_listed(explore)) {
-        text_add(&TEXT(view.title), tr(model->language, "Fix", "대응책"));
         add_fix_columns(&view, canvas);
     } else {
         if (!tab_rows)
@@ -511,15 +484,11 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
             add_setting_columns(&view);
     }
 
-    if (canvas->phone && story_lists_responses(explore))
-        move_cost_below_labels(&view, canvas, area);
-    if (story_awaits_response(explore) && !canvas->phone && story_controls_run(explore))
-        text_add(&TEXT_CLEARED(view.title),
-                 tr(model->language, "What would you do?", "어떻게 대응할까요?"));
-
-    ui_comparison_draw(
-        canvas, (struct rect){area.row + tab_rows, area.column, area.rows - tab_rows, area.columns},
-        &view.table);
+    const struct rect rest = {area.row + tab_rows, area.column, area.rows - tab_rows, area.columns};
+    if (story_lists_responses(explore))
+        draw_responses(&view, canvas, rest);
+    else
+        ui_comparison_draw(canvas, rest, &view.table);
     if (tab_rows)
         explore_draw_tabs(model, canvas,
                           (struct rect){area.row, area.column, tab_rows, area.columns});

@@ -1,9 +1,13 @@
 /* Writes the table of Explore as text or as Markdown. */
+#include "lab/app/plain/printed_table.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/stepper/stepper.h"
-#include "lab/base/words/markdown_table.h"
 
-#define CELL_GAP 3
+struct printed_values {
+    const struct explore *explore;
+    enum language language;
+    int values[EXPERIMENT_VALUES], measures[EXPERIMENT_MEASURES];
+};
 
 /* A column is one of the experiment's measures, or in a decision one of the answer's columns. */
 static int list_printed_columns(const struct explore *explore, int columns[EXPERIMENT_MEASURES])
@@ -25,10 +29,13 @@ static const struct experiment_measure *get_printed_measure(const struct explore
     return &explore->experiment->measures[column];
 }
 
-/* Line 0 has the headings, and column 0 the labels. */
-static void append_table_cell(struct text *to, const struct explore *explore, int value,
-                              int measure, enum language language)
+static void append_table_cell(struct text *to, const void *user, int row, int column)
 {
+    const struct printed_values *printed = user;
+    const struct explore *explore = printed->explore;
+    const enum language language = printed->language;
+    const int value = row == PRINTED_HEADINGS ? EXPERIMENT_NONE : printed->values[row];
+    const int measure = column == PRINTED_LABELS ? EXPERIMENT_NONE : printed->measures[column];
     const struct experiment *experiment = explore->experiment;
     char styled[EXPLORE_LABEL_BYTES] = "";
     struct text cell = TEXT(styled);
@@ -54,81 +61,65 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     lesson_plain(to, styled, styled + cell.used);
 }
 
-static void append_row_note(struct text *to, const struct explore *explore, int value,
-                            enum language language)
+static void append_row_note(struct text *to, const void *user, int index)
 {
+    const struct printed_values *printed = user;
+    const struct explore *explore = printed->explore;
+    const int value = printed->values[index];
     const struct explore_row *row = explore_find_value_row(explore, value);
-    char note[EXPLORE_TEXT_BYTES] = "";
-    const char *unsupported = explore_find_unsupported_reason(explore, value, language);
+    const char *unsupported = explore_find_unsupported_reason(explore, value, printed->language);
     if (unsupported)
-        lesson_plain(&TEXT(note), unsupported, unsupported + strlen(unsupported));
+        lesson_plain(to, unsupported, unsupported + strlen(unsupported));
     else if (row && row->result.error.id)
-        experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
+        experiment_append_error(to, explore->experiment, &row->result.error, printed->language);
     else if (!explore_hides_result(explore, value))
-        explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);
-    if (note[0])
-        text_printf(to, "   (%s)", note);
+        explore_append_skipped_faults(to, explore->experiment, row, printed->language);
+}
+
+/* The result points to `printed`. A value without a run is left out if it is the typed value, which
+ * comes last, or if `needs_runs` is set. */
+static struct printed_table describe_printed_table(struct printed_values *printed, bool needs_runs)
+{
+    const struct explore *explore = printed->explore;
+    struct printed_table table = {.figure_count = list_printed_columns(explore, printed->measures),
+                                  .append_cell = append_table_cell,
+                                  .append_note = append_row_note,
+                                  .user = printed,
+                                  .selected = -1,
+                                  .is_numbered =
+                                      story_lists_responses(explore) && !explore->is_printed};
+
+    for (int i = 0, count = explore_list_values(explore, printed->values); i < count; i++) {
+        const int value = printed->values[i];
+        if ((needs_runs || i + 1 == count) && !explore_find_value_row(explore, value))
+            continue;
+        if (value == explore_get_selected_value(explore))
+            table.selected = table.row_count;
+        printed->values[table.row_count++] = value;
+    }
+    return table;
 }
 
 void explore_append_table(struct text *to, const struct explore *explore, enum language language)
 {
-    const struct explore_position *position = &explore->position;
-    int values[1 + EXPERIMENT_VALUES] = {EXPERIMENT_NONE};
-    int measures[1 + EXPERIMENT_MEASURES] = {EXPERIMENT_NONE},
-                     widths[1 + EXPERIMENT_MEASURES] = {0};
-    if (explore->stepper)
+    struct printed_values printed = {.explore = explore, .language = language};
+    if (explore->stepper) {
         stepper_append_table(to, explore, language);
-    if (explore->stepper || position->tab == EXPERIMENT_NONE)
-        return;
-    int lines = 1 + explore_list_values(explore, values + 1);
-    int columns = 1 + list_printed_columns(explore, measures + 1);
-    if (values[lines - 1] != EXPERIMENT_NONE && !explore_find_value_row(explore, values[lines - 1]))
-        lines--; /* It is a typed value without a number. */
-    char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
-    for (int line = 0; line < lines; line++)
-        for (int i = 0; i < columns; i++) {
-            append_table_cell(&TEXT_CLEARED(cells[line][i]), explore, values[line], measures[i],
-                              language);
-            widths[i] = ui_max(widths[i], canvas_width(cells[line][i]));
-        }
-    for (int line = 0; line < lines; line++) {
-        bool is_chosen = line > 0 && values[line] == explore_get_selected_value(explore);
-        text_add(to, is_chosen ? "* " : "  ");
-        if (story_lists_responses(explore) && !explore->is_printed)
-            text_printf(to, "%s ", line > 1 ? GROUPED((uint64_t)line - 1) : " ");
-        text_printf(to, "%-*s", widths[0], cells[line][0]);
-        for (int i = 1; i < columns; i++)
-            text_printf(to, "%*s", widths[i] + CELL_GAP, cells[line][i]);
-        if (line > 0)
-            append_row_note(to, explore, values[line], language);
-        text_add(to, "\n");
+    } else if (explore->position.tab != EXPERIMENT_NONE) {
+        const struct printed_table table = describe_printed_table(&printed, false);
+        printed_table_append_text(to, &table);
     }
 }
 
 void explore_append_markdown_table(struct text *to, const struct explore *explore,
                                    enum language language)
 {
-    int values[1 + EXPERIMENT_VALUES] = {EXPERIMENT_NONE};
-    int measures[1 + EXPERIMENT_MEASURES] = {EXPERIMENT_NONE};
+    struct printed_values printed = {.explore = explore, .language = language};
     if (explore->stepper) {
         stepper_append_markdown_table(to, explore, language);
-        return;
-    }
-    int lines = 1 + explore_list_values(explore, values + 1);
-    struct markdown_table table = {.text = to,
-                                   .numeric_columns = list_printed_columns(explore, measures + 1)};
-    for (int line = 0; line < lines; line++) {
-        if (line > 0 && !explore_find_value_row(explore, values[line]))
-            continue;
-        for (int i = 0; i <= table.numeric_columns; i++) {
-            char buffer[EXPLORE_TEXT_BYTES] = "";
-            struct text cell = TEXT(buffer);
-            append_table_cell(&cell, explore, values[line], measures[i], language);
-            if (line > 0 && i == 0)
-                append_row_note(&cell, explore, values[line], language);
-            markdown_table_add_cell(&table, buffer);
-        }
-        markdown_table_end_row(&table);
+    } else {
+        const struct printed_table table = describe_printed_table(&printed, true);
+        printed_table_append_markdown(to, &table);
     }
 }
 

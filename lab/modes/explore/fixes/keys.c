@@ -2,6 +2,7 @@
  * Moves through the stages of "Fix it now". Only opening the choice enters the undo history, so
  * `u` leads from any result to the choice, and from there to the run in trouble.
  */
+#include "lab/app/view/fix_list.h"
 #include "lab/modes/explore/story/story.h"
 
 enum {
@@ -243,9 +244,9 @@ const char *fixes_get_step_label(int step, enum language language)
 {
     static const struct words labels[] = {
         [FIX_STEP_OPEN] = {{"Fix it now", "지금 대응하기"}},
-        [FIX_STEP_RUN] = {{"Try this fix", "이 대응책 실행"}},
+        [FIX_STEP_RUN] = FIX_LIST_RUN_WORDS,
         [FIX_STEP_WAIT] = {{"Wait and see", "그대로 지켜보기"}},
-        [FIX_STEP_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}},
+        [FIX_STEP_SHOW_BEST] = FIX_LIST_SHOW_BEST_WORDS,
         [FIX_STEP_KEEP] = {{"Keep this fix", "이 대응책으로 계속"}},
         [FIX_STEP_CONTINUE] = {{"Continue from here", "이 상태로 계속"}},
         [FIX_STEP_FOLLOW_TOUR] = {{"See the recommended fix", "권장 대응책 보기"}}};

@@ -1,4 +1,5 @@
 /* Writes the captions, verdicts and --plain choices of "Fix it now". See fixes.h. */
+#include "lab/app/view/fix_list.h"
 #include "lab/modes/explore/story/story.h"
 
 /* In a sentence, {0} is the response, {1} the window and {2} the time to recover, in seconds. */
@@ -35,20 +36,12 @@ bool fixes_has_red_cost(const struct experiment *experiment, const struct experi
     return false;
 }
 
-static const char *fixes_get_verdict_mark(const struct experiment *experiment,
-                                          const struct experiment_result *result)
+static enum fix_grade fixes_get_grade(const struct experiment *experiment,
+                                      const struct experiment_result *result)
 {
     if (result->fix.verdict != FIX_WORKED)
-        return result->fix.verdict < FIX_WORKED ? "" : "×";
-    return fixes_has_red_cost(experiment, result) ? "!" : "✓";
-}
-
-static unsigned fixes_get_verdict_style(const struct experiment *experiment,
-                                        const struct experiment_result *result)
-{
-    if (result->fix.verdict != FIX_WORKED)
-        return result->fix.verdict < FIX_WORKED ? STYLE_MUTED : STYLE_BAD;
-    return fixes_has_red_cost(experiment, result) ? STYLE_WARN : STYLE_GOOD;
+        return result->fix.verdict < FIX_WORKED ? FIX_GRADE_NONE : FIX_GRADE_BAD;
+    return fixes_has_red_cost(experiment, result) ? FIX_GRADE_WARNING : FIX_GRADE_GOOD;
 }
 
 static bool is_fixed_without_time(const struct experiment *experiment,
@@ -61,7 +54,7 @@ static bool is_fixed_without_time(const struct experiment *experiment,
 void fixes_append_verdict(struct text *to, const struct experiment *experiment,
                           const struct experiment_result *result, enum language language)
 {
-    text_add(to, fixes_get_verdict_mark(experiment, result));
+    text_add(to, fix_grade_get_mark(fixes_get_grade(experiment, result)));
     if (is_fixed_without_time(experiment, result)) {
         text_add(to, tr(language, " yes", " 해결"));
         return;
@@ -88,17 +81,18 @@ void fixes_append_result(struct text *to, const struct experiment *experiment,
     if (is_fixed_without_time(experiment, result))
         form = untimed;
 
-    const char *mark = fixes_get_verdict_mark(experiment, result);
+    const enum fix_grade grade = fixes_get_grade(experiment, result);
+    const char *mark = fix_grade_get_mark(grade);
     char words[2][EXPLORE_LABEL_BYTES] = {"", ""};
     for (int i = 0; i < 2; i++)
         TEXT_TEMPLATE(&TEXT(words[i]), form[i].in[language],
                       GROUPED(result->fix.recovery_ns / SECOND_NS));
 
     /* The cost is the row's red figure, which matters more than the time to recover. */
-    if (result->fix.verdict == FIX_WORKED && fixes_has_red_cost(experiment, result))
+    if (grade == FIX_GRADE_WARNING)
         text_add(&TEXT_CLEARED(words[0]), tr(language, " at a cost", " 부작용 있음"));
 
-    text_printf(to, UI_STYLED("%s%s"), UI_LETTER(fixes_get_verdict_style(experiment, result)), mark,
+    text_printf(to, UI_STYLED("%s%s"), UI_LETTER(fix_grade_get_style(grade)), mark,
                 UI_FIT(columns - ui_width(mark), words[0], words[1]));
 }
 

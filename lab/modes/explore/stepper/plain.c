@@ -6,52 +6,81 @@
 #include <string.h>
 
 #include "lab/app/plain/plain_say.h"
+#include "lab/app/plain/printed_table.h"
 #include "lab/base/errors.h"
-#include "lab/base/words/markdown_table.h"
+#include "lab/base/words/markdown.h"
 #include "lab/base/words/printable.h"
 #include "lab/modes/explore/stepper/stepper.h"
 
-#define STATE_BYTES   65536
-#define TABLE_COLUMNS 4
-#define COLUMN_GAP    3
+#define STATE_BYTES 65536
+
+enum { SEARCH_ORDERS, SEARCH_VIOLATIONS, SEARCH_DEADLOCKS, SEARCH_FIGURES };
+
+struct printed_searches {
+    const struct explore *explore;
+    enum language language;
+    int values[STEPPER_ROWS];
+};
 
 /* --- The table and the moves ------------------------------------------------------------------ */
 
-static void format_search_result_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_BYTES],
-                                       const struct explore *explore, int value,
-                                       enum language language)
+static const char *get_search_heading(const struct explore *explore, int column,
+                                      enum language language)
 {
-    const struct order_row *row = stepper_find_row(explore, value);
-    char label[EXPLORE_LABEL_BYTES] = "";
-    stepper_append_row_label(&TEXT(label), explore, value, language);
-    lesson_plain(&TEXT_CLEARED(cells[0]), label, label + strlen(label));
-    for (int i = 1; i < TABLE_COLUMNS; i++)
-        text_printf(&TEXT_CLEARED(cells[i]), "%s%s",
-                    !row                   ? "?"
-                    : row->counts.error.id ? "-"
-                                           : GROUPED(i == 1   ? row->counts.orders
-                                                     : i == 2 ? row->counts.violations
-                                                              : row->counts.deadlocks),
-                    row && !row->counts.error.id && !row->counts.is_complete ? "+" : "");
+    if (column == SEARCH_ORDERS)
+        return tr(language, "Orders", "실행 순서");
+    if (column == SEARCH_VIOLATIONS)
+        return stepper_get_violation_heading(explore, language);
+    if (column == SEARCH_DEADLOCKS)
+        return tr(language, "Deadlock", "데드락");
+    if (explore->position.tab == EXPERIMENT_NONE)
+        return "";
+    return explore->experiment->controls[explore->position.tab].label.in[language];
 }
 
-/* The first line has the headings. If a search has stopped early, `note` receives a warning. */
-static void format_search_table(char cells[][TABLE_COLUMNS][EXPLORE_LABEL_BYTES], struct text *note,
-                                const struct explore *explore, enum language language)
+static void append_search_cell(struct text *to, const void *user, int index, int column)
 {
-    int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
-    bool has_stopped = false;
-    if (explore->position.tab != EXPERIMENT_NONE)
-        text_add(&TEXT(cells[0][0]),
-                 explore->experiment->controls[explore->position.tab].label.in[language]);
-    text_add(&TEXT(cells[0][1]), tr(language, "Orders", "실행 순서"));
-    text_add(&TEXT(cells[0][2]), stepper_get_violation_heading(explore, language));
-    text_add(&TEXT(cells[0][3]), tr(language, "Deadlock", "데드락"));
-    for (int i = 0; i < count; i++) {
-        const struct order_row *row = stepper_find_row(explore, rows[i]);
-        format_search_result_cells(cells[1 + i], explore, rows[i], language);
-        has_stopped |= row && row->is_done && !row->counts.error.id && !row->counts.is_complete;
+    const struct printed_searches *printed = user;
+    if (index == PRINTED_HEADINGS) {
+        text_add(to, get_search_heading(printed->explore, column, printed->language));
+        return;
     }
+
+    const struct order_row *row = stepper_find_row(printed->explore, printed->values[index]);
+    if (column == PRINTED_LABELS) {
+        char label[EXPLORE_LABEL_BYTES] = "";
+        stepper_append_row_label(&TEXT(label), printed->explore, printed->values[index],
+                                 printed->language);
+        lesson_plain(to, label, label + strlen(label));
+    } else if (!row || row->counts.error.id) {
+        text_add(to, row ? "-" : "?");
+    } else {
+        const uint64_t counts[] = {row->counts.orders, row->counts.violations,
+                                   row->counts.deadlocks};
+        text_printf(to, "%s%s", GROUPED(counts[column]), row->counts.is_complete ? "" : "+");
+    }
+}
+
+/* If a search has stopped early, `note` receives a warning. */
+static void append_search_table(struct text *to, struct text *note, const struct explore *explore,
+                                bool is_markdown, enum language language)
+{
+    struct printed_searches printed = {.explore = explore, .language = language};
+    struct printed_table table = {stepper_list_rows(explore, printed.values), SEARCH_FIGURES,
+                                  .append_cell = append_search_cell, .user = &printed,
+                                  .selected = -1};
+    bool has_stopped = false;
+    for (int i = 0; i < table.row_count; i++) {
+        const struct order_row *row = stepper_find_row(explore, printed.values[i]);
+        has_stopped |= row && row->is_done && !row->counts.error.id && !row->counts.is_complete;
+        if (table.row_count > 1 && printed.values[i] == stepper_get_selected_row(explore))
+            table.selected = i;
+    }
+
+    if (is_markdown)
+        printed_table_append_markdown(to, &table);
+    else
+        printed_table_append_text(to, &table);
     if (has_stopped)
         text_printf(note,
                     tr(language,
@@ -64,21 +93,8 @@ static void format_search_table(char cells[][TABLE_COLUMNS][EXPLORE_LABEL_BYTES]
 
 void stepper_append_table(struct text *to, const struct explore *explore, enum language language)
 {
-    int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows), widths[TABLE_COLUMNS] = {0};
-    char cells[1 + STEPPER_ROWS][TABLE_COLUMNS][EXPLORE_LABEL_BYTES] = {{""}};
     char note[EXPLORE_TEXT_BYTES] = "";
-    format_search_table(cells, &TEXT(note), explore, language);
-    for (int i = 0; i < (1 + count) * TABLE_COLUMNS; i++)
-        widths[i % TABLE_COLUMNS] = ui_max(
-            widths[i % TABLE_COLUMNS], canvas_width(cells[i / TABLE_COLUMNS][i % TABLE_COLUMNS]));
-    for (int line = 0; line <= count; line++) {
-        bool is_chosen =
-            line > 0 && count > 1 && rows[line - 1] == stepper_get_selected_row(explore);
-        text_printf(to, "%s %-*s", is_chosen ? "*" : " ", widths[0], cells[line][0]);
-        for (int i = 1; i < TABLE_COLUMNS; i++)
-            text_printf(to, "%*s", widths[i] + COLUMN_GAP, cells[line][i]);
-        text_add(to, "\n");
-    }
+    append_search_table(to, &TEXT(note), explore, false, language);
     if (note[0])
         text_printf(to, "%s\n", note);
 }
@@ -86,16 +102,8 @@ void stepper_append_table(struct text *to, const struct explore *explore, enum l
 void stepper_append_markdown_table(struct text *to, const struct explore *explore,
                                    enum language language)
 {
-    int count = stepper_list_rows(explore, (int[STEPPER_ROWS]){0});
-    char cells[1 + STEPPER_ROWS][TABLE_COLUMNS][EXPLORE_LABEL_BYTES] = {{""}};
     char note[EXPLORE_TEXT_BYTES] = "";
-    struct markdown_table table = {.text = to, .numeric_columns = TABLE_COLUMNS - 1};
-    format_search_table(cells, &TEXT(note), explore, language);
-    for (int line = 0; line <= count; line++) {
-        for (int i = 0; i < TABLE_COLUMNS; i++)
-            markdown_table_add_cell(&table, cells[line][i]);
-        markdown_table_end_row(&table);
-    }
+    append_search_table(to, &TEXT(note), explore, true, language);
     text_add(to, "\n");
     if (note[0]) {
         markdown_escape(to, note, MARKDOWN_BLOCK);

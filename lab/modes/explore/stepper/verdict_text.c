@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "lab/base/words/markdown_table.h"
+#include "lab/base/words/markdown.h"
 #include "lab/base/words/words.h"
 #include "lab/modes/explore/stepper/stepper.h"
 

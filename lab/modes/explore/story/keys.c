@@ -1,6 +1,8 @@
 /* Moves through a story's guess and decision, and selects numbered rows. See story.h. */
+#include <assert.h>
 #include <stdio.h>
 
+#include "lab/app/view/fix_list.h"
 #include "lab/app/view/question_box.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
@@ -61,10 +63,10 @@ static void show_decided_response(struct model *model, int response)
 static void story_select_number(struct model *model, int number)
 {
     struct explore *explore = explore_get_state(model);
-    const int first = story_is_guessing(explore) || story_awaits_response(explore);
     int values[EXPERIMENT_VALUES];
-    if (number < first || number > count_numbered_rows(explore) ||
-        number == get_selected_number(explore))
+    assert(number >= story_is_guessing(explore));
+    number = fix_list_limit_selection(number, story_awaits_response(explore));
+    if (number > count_numbered_rows(explore) || number == get_selected_number(explore))
         return;
 
     explore_list_values(explore, values);
@@ -76,12 +78,6 @@ static void story_select_number(struct model *model, int number)
         explore->position.chosen_response = number;
     else
         show_decided_response(model, number);
-}
-
-/* The baseline is only there for comparison, so it joins the list once a response has run. */
-static void select_response_row(struct model *model, int index)
-{
-    story_select_number(model, index + story_awaits_response(explore_get_state(model)));
 }
 
 bool story_get_choices(const struct model *model, struct choice_list *list)
@@ -96,19 +92,10 @@ bool story_get_choices(const struct model *model, struct choice_list *list)
     if (!story_lists_responses(explore))
         return false;
 
-    const bool is_open = story_awaits_response(explore);
-    *list = (struct choice_list){.count = count_numbered_rows(explore) + !is_open,
-                                 .selected = get_selected_number(explore) - is_open,
-                                 .select = select_response_row,
-                                 .confirm = explore_press_main_button,
-                                 .has_baseline = !is_open,
-                                 .select_label = tr(model->language, "compare", "비교"),
-                                 .confirm_label = tr(model->language, "continue", "계속")};
-    if (is_open) {
-        list->click_confirms = true;
-        list->select_label = tr(model->language, "select a fix", "대응책 선택");
-        list->confirm_label = tr(model->language, "try the selected fix", "선택한 대응책 실행");
-    }
+    *list = fix_list_make_choices(1 + count_numbered_rows(explore), get_selected_number(explore),
+                                  story_awaits_response(explore), model->language);
+    list->select = story_select_number;
+    list->confirm = explore_press_main_button;
     return true;
 }
 
@@ -153,9 +140,9 @@ const char *story_get_step_label(int step, enum language language)
     static const struct words labels[] = {
         [STORY_STEP_ASK] = {{"Make a guess", "예측해 보기"}},
         [STORY_STEP_LEAVE_DETOUR] = {{"Show the right answer", "정답 보기"}},
-        [STORY_STEP_FIRST_RESPONSE] = {{"Choose a fix", "대응책 선택"}},
-        [STORY_STEP_DECIDE] = {{"Try this fix", "이 대응책 실행"}},
-        [STORY_STEP_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};
+        [STORY_STEP_FIRST_RESPONSE] = FIX_LIST_CHOOSE_WORDS,
+        [STORY_STEP_DECIDE] = FIX_LIST_RUN_WORDS,
+        [STORY_STEP_SHOW_BEST] = FIX_LIST_SHOW_BEST_WORDS};
     if (step == STORY_STEP_FIRST_CHOICE || step == STORY_STEP_SUBMIT)
         return question_box_get_button_label(step == STORY_STEP_SUBMIT, language);
     return labels[step].in[language];

@@ -1,7 +1,8 @@
 /* Writes a trade-off table as plain text and as Markdown. */
 #include <string.h>
 
-#include "lab/base/words/markdown_table.h"
+#include "lab/app/plain/printed_table.h"
+#include "lab/base/words/markdown.h"
 #include "lab/modes/explore/tradeoffs/chart.h"
 #include "sim/engine/text_table.h"
 
@@ -13,9 +14,9 @@ static void append_without_markup(struct text *to, const char *prose, const char
 
 /* Row -1 has the headings, column -1 has the labels, and the column after the figures has each
  * option's use case. */
-static void append_exported_cell(struct text *to, const struct tradeoffs_report *report, int row,
-                                 int column)
+static void append_exported_cell(struct text *to, const void *user, int row, int column)
 {
+    const struct tradeoffs_report *report = user;
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
     if (column < 0) {
@@ -83,17 +84,9 @@ static void append_chart_as_text(struct text *to, const struct tradeoffs_report 
     }
 }
 
-static void append_chart_as_markdown(struct text *to, const struct tradeoffs_report *report)
+static void append_exported_chart_cell(struct text *to, const void *user, int row, int column)
 {
-    struct markdown_table rows = {.text = to, .numeric_columns = 1};
-    char cell[EXPLORE_TEXT_BYTES];
-    for (int row = -1; row < tradeoffs_count_bars(report); row++) {
-        for (int column = 0; column < TRADEOFFS_CHART_COLUMNS; column++) {
-            tradeoffs_append_chart_cell(&TEXT_CLEARED(cell), report, row, column);
-            markdown_table_add_cell(&rows, cell);
-        }
-        markdown_table_end_row(&rows);
-    }
+    tradeoffs_append_chart_cell(to, user, row, column + 1);
 }
 
 void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *report)
@@ -130,8 +123,14 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
 void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
-    struct markdown_table rows = {.text = to, .numeric_columns = table->column_count};
-    char cell[EXPLORE_TEXT_BYTES];
+    struct printed_table rows = {table->option_count, table->column_count, .remark_count = 1,
+                                 .append_cell = append_exported_cell, .user = report};
+    if (table->has_chart) {
+        rows.row_count = tradeoffs_count_bars(report);
+        rows.figure_count = 1;
+        rows.append_cell = append_exported_chart_cell;
+    }
+
     text_add(to, "## ");
     markdown_escape(to, table->question.in[report->language], MARKDOWN_HEADING | MARKDOWN_MARKS);
     text_add(to, "\n\n");
@@ -139,15 +138,7 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
     text_add(to, "\n\n");
     markdown_escape(to, report->conditions, MARKDOWN_BLOCK | MARKDOWN_MARKS);
     text_add(to, "\n\n");
-    if (table->has_chart)
-        append_chart_as_markdown(to, report);
-    for (int row = -1; !table->has_chart && row < table->option_count; row++) {
-        for (int column = -1; column <= table->column_count; column++) {
-            append_exported_cell(&TEXT_CLEARED(cell), report, row, column);
-            markdown_table_add_cell(&rows, cell);
-        }
-        markdown_table_end_row(&rows);
-    }
+    printed_table_append_markdown(to, &rows);
     text_printf(to, "\n%s\n", tradeoffs_get_legend(report));
     if (!table->warning.in[report->language])
         return;

@@ -1,34 +1,17 @@
 /* Describes the rows of the Fix table to the live panel, whose cards share one scale. */
 #include "lab/app/view/picture.h"
-#include "lab/pictures/picture.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/steps/frame.h"
 #include "sim/engine/minmax.h"
 
 enum { FIX_DAMAGE_CARD, FIX_LATENCY_CARD, FIX_CAPACITY_CARD };
 
-bool fix_choose_chart(struct panel_chart *to, const struct model *model)
+/* With several scenarios, the rows would not all show the same one. */
+static bool can_chart_goal(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
-    const struct metric_name *metric = &table->chart_metric;
-    const struct annotation *line =
-        lesson_annotation(flow_text(model), ANNOTATION_CHART, STEP_VARY, 0, 0);
-    /* With several scenarios, the rows would not all show the same one. */
-    if (!table->column_count || session_variants(model->session) > 1 ||
-        metric->scope == OWNER_SEARCH || flow_timeline_end(model) < LESSON_CHART_MIN_NS)
-        return false;
-    *to = panel_make_metric_chart(metric->path, (enum unit)table->trials[0].chart.unit);
-    if (line) {
-        to->label.in[model->language] = line->detail;
-        return true;
-    }
-    if (metric->flags & (METRIC_DOWNTIME | METRIC_THROUGHPUT))
-        *to = panel_make_status_chart(&model->look, STATUS_THROUGHPUT);
-    else if (metric->flags & METRIC_LATENCY)
-        *to = panel_make_status_chart(&model->look, STATUS_LATENCY);
-    else if (metric->sense == SENSE_HARM && (metric->flags & METRIC_OUTAGE))
-        *to = panel_make_status_chart(&model->look, STATUS_FAILURES);
-    return to->label.in[model->language] && !picture_named(flow_view(model))->has_time_axis;
+    return table->column_count && session_variants(model->session) <= 1 &&
+           table->chart_metric.scope != OWNER_SEARCH;
 }
 
 /* The cards depend only on the lesson, so that they stay in place for every option. */
@@ -50,8 +33,7 @@ static void choose_fix_cards(struct fix_cards *cards, const struct model *model)
         panel->story_chart = FIX_LATENCY_CARD;
     else if (goal->flags & (METRIC_DOWNTIME | METRIC_THROUGHPUT))
         panel->story_chart = FIX_CAPACITY_CARD;
-    if (!table->column_count || session_variants(model->session) > 1 ||
-        table->chart_metric.scope == OWNER_SEARCH)
+    if (!can_chart_goal(model))
         return;
 
     /* The author's chart gets a card, or else a goal that counts some other damage. */
@@ -64,7 +46,7 @@ static void choose_fix_cards(struct fix_cards *cards, const struct model *model)
         panel->story_chart = FIX_CAPACITY_CARD;
     } else if (panel->story_chart == FIX_DAMAGE_CARD && goal->sense == SENSE_HARM &&
                chart.unit == UNIT_COUNT && !(goal->flags & METRIC_DATA_LOSS)) {
-        cards->goal_title = fix_title(model, &table->columns[0]);
+        cards->goal_title = fix_capitalize(fix_heading(model, &table->columns[0]).text);
         chart.label.in[model->language] = cards->goal_title.text;
         chart.shape = PANEL_SPIKES;
     } else {
@@ -72,6 +54,14 @@ static void choose_fix_cards(struct fix_cards *cards, const struct model *model)
     }
     chart.short_label = chart.label;
     panel->charts[panel->story_chart] = chart;
+}
+
+bool fix_choose_chart(struct panel_chart *to, const struct model *model)
+{
+    static struct fix_cards cards;
+    choose_fix_cards(&cards, model);
+    *to = cards.panel.charts[cards.panel.story_chart];
+    return can_chart_goal(model) && flow_timeline_end(model) >= LESSON_CHART_MIN_NS;
 }
 
 static struct panel_sample read_trial_sample(const struct panel_run *run,

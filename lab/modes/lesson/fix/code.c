@@ -25,10 +25,10 @@ static bool change_append_plan(const struct model *model, const struct plan *pla
 {
     char line[COMMAND_BYTES];
     *change = fix_selected(model)->change;
-    struct text commands = {change->custom, sizeof change->custom, strlen(change->custom), false};
     for (size_t at = 0; plan_next(plan, &at, line);)
-        text_printf(&commands, "%s%s", commands.used ? " && " : "", line);
-    return !commands.cut;
+        if (!fix_append_commands(change, line))
+            return false;
+    return true;
 }
 
 bool fix_pending_edit(const struct model *model, struct change *change)

@@ -4,8 +4,6 @@
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/flow/prose_words.h"
 
-#define MAX_NAMED_SCENARIOS 3 /* The maximum number of scenarios that one sentence names. */
-
 struct subject {
     const struct model *model;
     const struct fix_table *table;
@@ -126,9 +124,7 @@ static void add_missed_goal(struct text *out, struct subject *subject, uint32_t 
     if (goal >= text->goal_count)
         return;
     const struct fix_column *column = &subject->table->columns[goal];
-    struct label heading = fix_heading(subject->model, column);
-    if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
-        heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+    const struct label heading = fix_capitalize(fix_heading(subject->model, column).text);
     const bool has_prefix =
         fix_counts_false_alarms(column) ||
         (column->goal.op == OP_EQUAL && metric_name_variant_count(&column->metric) <= 1);
@@ -144,58 +140,14 @@ static void add_missed_goal(struct text *out, struct subject *subject, uint32_t 
     }
 }
 
-static void add_tradeoffs(struct text *out, const struct subject *subject)
+static void add_scenario_list(struct text *out, const struct model *model,
+                              const struct fix_table *table, const struct trial *trial)
 {
-    const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
-    enum language language = subject->model->language;
-    for (uint32_t i = 0; i < subject->table->column_count; i++) {
-        const struct fix_column *column = &subject->table->columns[i];
-        if (column->condition)
-            continue;
-        struct label heading = fix_heading(subject->model, column);
-        struct label current = fix_cell(column, trial, &trial->measurements[i], language);
-        struct label baseline_cell =
-            fix_cell(column, baseline, &baseline->measurements[i], language);
-        if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
-            heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
-        text_printf(out, " %s: " UI_STRONG("%s"), heading.text, current.text);
-        if (trial_has_result(baseline) && strcmp(current.text, baseline_cell.text) == 0)
-            text_add(out, tr(language, " (unchanged)", " (변화 없음)"));
-        else if (trial_has_result(baseline))
-            text_printf(out, tr(language, " (%s with no change)", " (변경 전 %s)"),
-                        baseline_cell.text);
-        text_add(out, ".");
-    }
-}
-
-static void add_failing_scenarios(struct text *out, const struct subject *subject)
-{
-    const struct trial *trial = subject->trial;
-    enum language language = subject->model->language;
-    unsigned failing = 0, listed_count = 0;
-    for (uint32_t i = 0; i < subject->table->column_count; i++)
-        failing |= trial->measurements[i].failing;
-    for (uint32_t i = 0; i < trial->variant_count; i++) {
-        if (!(failing >> i & 1))
-            continue;
-        const char *lead = __builtin_popcount(failing) > 1 ? "\nScenarios that miss a goal: "
-                                                           : "\nScenario that misses a goal: ";
-        text_add(out, listed_count++ ? ", " : tr(language, lead, "\n목표 미달 시나리오: "));
-        text_add(out, flow_case(subject->model, trial->recordings[i].variant));
-    }
-    text_add(out, listed_count ? "." : "");
-}
-
-void fix_add_scenario_list(struct text *out, const struct model *model,
-                           const struct fix_table *table, const struct trial *trial)
-{
-    if (trial->variant_count <= MAX_NAMED_SCENARIOS || !trial_has_result(trial))
+    if (trial->variant_count < 2 || !trial_has_result(trial))
         return;
     for (uint32_t goal = 0; goal < table->column_count && table->columns[goal].condition; goal++) {
         const struct measurement *measurement = &trial->measurements[goal];
-        struct label heading = fix_heading(model, &table->columns[goal]);
-        if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
-            heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+        const struct label heading = fix_capitalize(fix_heading(model, &table->columns[goal]).text);
         text_printf(out, "\n" UI_MUTED("%s:"), heading.text);
         bool only_failed = fix_counts_false_alarms(&table->columns[goal]);
         if (only_failed && !measurement->failing)
@@ -324,23 +276,12 @@ void fix_add_reason(struct text *out, const struct model *model, const struct tr
 void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
                     const struct trial *trial)
 {
-    struct subject subject = {model, table, trial};
-    const char *explanation = option_explanation(&subject);
-    int missed = first_missed(&subject);
-    if (trial->state == TRIAL_REFUSED) {
-        add_refusal(out, &subject);
-        return;
-    }
-    if (explanation) {
-        lesson_prose(out, explanation, fill_commentary_placeholder, &subject);
-    } else if (trial->state == TRIAL_PASSED) {
+    const struct subject subject = {model, table, trial};
+    const bool is_explained = option_explanation(&subject) != NULL;
+    if (!is_explained && trial->state == TRIAL_PASSED)
         text_add(out, tr(model->language, "Meets every goal.", "모든 목표를 달성했습니다."));
-        add_tradeoffs(out, &subject);
-    } else if (missed >= 0) {
-        add_missed_goal(out, &subject, (uint32_t)missed);
-    }
-    if (trial->variant_count <= MAX_NAMED_SCENARIOS && (!explanation || trial->variant_count > 2))
-        add_failing_scenarios(out, &subject);
-    add_spofs(out, &subject);
-    add_caveat(out, &subject);
+    fix_add_reason(out, model, trial);
+    if (is_explained)
+        add_spofs(out, &subject);
+    add_scenario_list(out, model, table, trial);
 }

@@ -145,8 +145,7 @@ static int boxes_draw(struct comparison *comparison, struct canvas *canvas, stru
         if (element->is_box && !is_highlighted(comparison->frame, element))
             offscreen_dim(&after->canvas, element->area, NULL, 0);
     }
-    if (canvas)
-        offscreen_copy(after, top, bottom, canvas, area);
+    offscreen_copy(after, top, bottom, canvas, area);
     return bottom - top;
 }
 
@@ -181,7 +180,7 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
     const struct ui_parts *parts = &comparison->after.elements;
     int rows[UI_MAX_REGIONS] = {0}, row = 0;
     fit_list(comparison, area, rows);
-    bool dims = canvas && has_highlight(comparison);
+    bool dims = has_highlight(comparison);
     for (int i = 0; i < parts->count; i++) {
         struct rect item = {area.row + row, area.column, rows[i], area.columns};
         if (!item.rows || row + item.rows > area.rows)
@@ -193,8 +192,8 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
     return row;
 }
 
-static void draw_offscreens(struct comparison *comparison, unsigned side,
-                            const struct canvas *reference, int rows, int columns)
+static void draw_offscreens(struct comparison *comparison, const struct canvas *reference, int rows,
+                            int columns)
 {
     struct frame_context *frame = comparison->frame, *baseline = comparison->baseline;
     comparison->before.elements.edit = keep_alarm_box;
@@ -202,16 +201,14 @@ static void draw_offscreens(struct comparison *comparison, unsigned side,
     comparison->after.elements.edit = baseline ? compare_box : keep_alarm_box;
     comparison->after.elements.user = baseline ? (void *)comparison : frame;
     if (baseline)
-        offscreen_draw(&comparison->before, baseline, side < baseline->sides ? side : 0, reference,
-                       rows, columns);
+        offscreen_draw(&comparison->before, baseline, 0, reference, rows, columns);
     frame->baseline = baseline;
-    offscreen_draw(&comparison->after, frame, side < frame->sides ? side : 0, reference, rows,
-                   columns);
+    offscreen_draw(&comparison->after, frame, 0, reference, rows, columns);
     frame->baseline = NULL;
 }
 
-static int draw_compared(struct frame_context *frame, struct frame_context *baseline, unsigned side,
-                         const struct canvas *reference, struct canvas *canvas, struct rect area)
+int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
+                          struct canvas *canvas, struct rect area)
 {
     /* Static because it is too large for the web build's stack. */
     static struct comparison comparison;
@@ -220,15 +217,15 @@ static int draw_compared(struct frame_context *frame, struct frame_context *base
     comparison.baseline = baseline == frame ? NULL : baseline;
     const int min_rows =
         ui_min(OFFSCREEN_MIN_ROWS, picture_measure_heights(frame, area.columns).compact);
-    bool as_list = !frame->picture->rows && (reference->phone || area.rows < min_rows);
+    bool as_list = !frame->picture->rows && (canvas->phone || area.rows < min_rows);
     if (as_list) {
-        draw_offscreens(&comparison, side, &(struct canvas){.large = true, .phone = true},
+        draw_offscreens(&comparison, &(struct canvas){.large = true, .phone = true},
                         PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
         as_list = offscreen_has_boxes(&comparison.after);
     }
     if (!as_list)
-        draw_offscreens(&comparison, side, reference,
-                        offscreen_rows(frame, side, area.columns, area.rows), area.columns);
+        draw_offscreens(&comparison, canvas, offscreen_rows(frame, 0, area.columns, area.rows),
+                        area.columns);
     int rows = (as_list ? list_draw : boxes_draw)(&comparison, canvas, area);
     offscreen_release(&comparison.before);
     offscreen_release(&comparison.after);
@@ -236,16 +233,4 @@ static int draw_compared(struct frame_context *frame, struct frame_context *base
     if (baseline)
         frame_context_rewind(baseline, baseline_used);
     return rows;
-}
-
-int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
-                          unsigned side, struct canvas *canvas, struct rect area)
-{
-    return draw_compared(frame, baseline, side, canvas, canvas, area);
-}
-
-int picture_compared_rows(struct frame_context *frame, struct frame_context *baseline,
-                          unsigned side, const struct canvas *canvas, struct rect area)
-{
-    return draw_compared(frame, baseline, side, canvas, NULL, area);
 }

@@ -9,7 +9,6 @@
 #include "lab/app/view/picture_modes.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/steps/screen.h"
-#include "lab/tui/ui/comparison_table.h"
 
 #define EDITOR_ROWS     16
 #define BADGE_COLUMNS   10 /* " × Fail " and the gap after it. */
@@ -97,7 +96,7 @@ static struct picture_heights measure_fix_picture(const struct model *model, int
  * code listing is left out of that target, because it scrolls the listing. */
 static void fix_picture_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    int rows = picture_draw_compared(frame, baseline_of(frame), 0, canvas, area);
+    int rows = picture_draw_compared(frame, baseline_of(frame), canvas, area);
     rows = frame->picture->rows ? rows - 1 : ui_max(rows, TAP_ROWS);
     if ((frame->picture->rows || canvas->phone) && fix_has_code(frame->model) &&
         !fix_of(frame->model)->is_combining)
@@ -121,7 +120,7 @@ static void scenario_name_draw(const struct frame_context *frame, struct canvas 
 /* --- The verdict ------------------------------------------------------------------------------ */
 
 struct verdict_text {
-    const char *badge; /* NULL if the row has no verdict. */
+    char badge[32]; /* It is empty if the row has not run. */
     enum style fill;
     const char *config; /* The `config` line of the option, or "". */
     char sentence[2048];
@@ -129,47 +128,41 @@ struct verdict_text {
 
 /* Returns whether the row's label already shows the whole change: a single option, or typed
  * commands that fit into the column. */
-static bool label_shows_whole_change(const struct model *model, const struct change *change,
-                                     int label_columns)
+static bool label_shows_whole_change(const struct model *model, const struct change *change)
 {
     if (change->sources)
         return change_option(change) >= 0;
-    return !change->custom[0] || ui_width(fix_label(model, change).text) <= label_columns;
+    return !change->custom[0] || ui_width(fix_label(model, change).text) <= FIX_LABEL_COLUMNS;
 }
 
 static void build_verdict_text(struct verdict_text *verdict, const struct model *model,
-                               const struct trial *trial, int label_columns)
+                               const struct trial *trial)
 {
     enum language language = model->language;
     *verdict =
         (struct verdict_text){.config = fix_config_text(model, &trial->change), .fill = STYLE_LINE};
     struct text sentence = TEXT(verdict->sentence);
-    if (table_recommends(fix_of(model)->table, trial)) {
-        verdict->badge = tr(language, "✓ Best", "✓ 추천");
-        verdict->fill = STYLE_GOOD;
-    } else if (trial->state == TRIAL_PASSED) {
-        verdict->badge = tr(language, "✓ Pass", "✓ 통과");
-        verdict->fill = STYLE_GOOD;
-    } else if (trial->state == TRIAL_FAILED) {
-        verdict->badge = tr(language, "× Fail", "× 실패");
-        verdict->fill = STYLE_BAD;
-    } else if (trial->state == TRIAL_REFUSED) {
-        verdict->badge = tr(language, "! Error", "! 오류");
-        verdict->fill = STYLE_WARN;
+    const struct row_verdict result =
+        fix_get_verdict(trial, table_recommends(fix_of(model)->table, trial), language);
+    if (result.grade != FIX_GRADE_NONE) {
+        text_printf(&TEXT(verdict->badge), "%s %s", fix_grade_get_mark(result.grade),
+                    fix_capitalize(result.word).text);
+        verdict->fill = fix_grade_get_style(result.grade);
     } else if (trial_is_active(trial)) {
-        verdict->badge = tr(language, "Running", "실행 중");
+        text_add(&TEXT(verdict->badge), tr(language, "Running", "실행 중"));
     }
+
     if (trial->is_searching && trial->search_total)
         text_printf(
             &sentence, tr(language, "Taking down component %d of %u.", "구성 요소 중단 시험 %d/%u"),
             ui_min((int)trial->search_done + 1, (int)trial->search_total), trial->search_total);
-    else if (trial_has_result(trial) || trial->state == TRIAL_REFUSED)
+    else if (result.grade != FIX_GRADE_NONE)
         fix_add_reason(&sentence, model, trial);
     /* A phone's table has no column for the cost, which tells the passing options apart. */
     if (model->columns < CANVAS_PHONE_COLUMNS && trial->state == TRIAL_PASSED &&
         fix_cost(model, trial).text[0])
         text_printf(&sentence, "%s(%s)", sentence.used ? " " : "", fix_cost(model, trial).text);
-    if (!label_shows_whole_change(model, &trial->change, label_columns))
+    if (!label_shows_whole_change(model, &trial->change))
         text_printf(&sentence, "%s" UI_MUTED("%s"), sentence.used ? "\n" : "",
                     fix_change_list(model, &trial->change).text);
 }
@@ -192,7 +185,7 @@ static int verdict_draw(struct canvas *canvas, struct rect area, const struct ve
         rest = (struct rect){area.row + 1, area.column, area.rows - 1, area.columns};
 
     if (visible && area.rows > 0) {
-        if (verdict->badge)
+        if (verdict->badge[0])
             ui_badge(canvas, area.row, area.column, verdict->fill, verdict->badge);
         if (is_config_apart)
             ui_text(canvas, area.row, area.column + indent, 0, STYLE_CODE, verdict->config);
@@ -203,15 +196,14 @@ static int verdict_draw(struct canvas *canvas, struct rect area, const struct ve
 
 /* Returns the height of the tallest verdict, so that the table does not move when the selection
  * changes. */
-static int verdict_rows(const struct model *model, struct canvas *canvas, int columns,
-                        int label_columns)
+static int verdict_rows(const struct model *model, struct canvas *canvas, int columns)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct verdict_text verdict;
     int rows = 1;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         const struct trial *trial = &table->trials[i];
-        build_verdict_text(&verdict, model, trial, label_columns);
+        build_verdict_text(&verdict, model, trial);
         if (!verdict.sentence[0] && change_option(&trial->change) >= 0)
             fix_add_reason(&TEXT(verdict.sentence), model, trial);
         rows =
@@ -221,7 +213,7 @@ static int verdict_rows(const struct model *model, struct canvas *canvas, int co
 }
 
 static void selected_verdict_draw(const struct model *model, struct canvas *canvas,
-                                  struct rect area, int label_columns)
+                                  struct rect area)
 {
     struct verdict_text verdict;
     if (fix_of(model)->is_combining) {
@@ -233,7 +225,7 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
                                         "함께 적용할 대응책의 번호를 누르세요."));
         return;
     }
-    build_verdict_text(&verdict, model, fix_selected(model), label_columns);
+    build_verdict_text(&verdict, model, fix_selected(model));
     verdict_draw(canvas, area, &verdict, true);
 }
 
@@ -242,14 +234,15 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
 static const char *fix_get_button_label(const struct model *model)
 {
     static const struct words labels[] = {
-        [FIX_SELECT_FIRST] = {{"Choose a fix", "대응책 선택"}},
-        [FIX_RUN] = {{"Try this fix", "이 대응책 실행"}},
+        [FIX_SELECT_FIRST] = FIX_LIST_CHOOSE_WORDS,
+        [FIX_RUN] = FIX_LIST_RUN_WORDS,
         [FIX_SKIP_AHEAD] = {{"Skip to the result", "결과 바로 보기"}},
         [FIX_RUN_COMBINATION] = {{"Run them together", "함께 실행"}},
-        [FIX_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};
+        [FIX_SHOW_BEST] = FIX_LIST_SHOW_BEST_WORDS,
+        [FIX_CONTINUE] = {{"Next: At work", "다음: 실무"}}};
     const enum fix_action action = fix_next_action(model);
-    if (action == FIX_CONTINUE)
-        return fix_get_next_label(model);
+    if (action == FIX_CONTINUE && fix_of(model)->leads_to_answer)
+        return tr(model->language, "Next: Answer", "다음: 답변");
     return labels[action].in[model->language];
 }
 
@@ -367,14 +360,11 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     const struct trial *displayed = displayed_trial(model);
     load_trial_frame(&frame, model, displayed, table_shown_variant(fix->table, displayed));
     const struct panel *panel = fix_make_cards(&cards, &frame, displayed) ? &cards.panel : NULL;
-    const int label_columns = fix_measure_labels(model, canvas, body.columns);
-    const int caption_rows =
-        goal_end - body.row + verdict_rows(model, canvas, body.columns, label_columns);
+    const int caption_rows = goal_end - body.row + verdict_rows(model, canvas, body.columns);
     struct live_layout layout = lay_out_fix(&frame, canvas, body, caption_rows, panel);
 
     if (!fix->is_hint_open) {
-        selected_verdict_draw(model, canvas, span_down_to(goal_end, layout.areas[LIVE_CAPTION]),
-                              label_columns);
+        selected_verdict_draw(model, canvas, span_down_to(goal_end, layout.areas[LIVE_CAPTION]));
         scenario_name_draw(&frame, canvas, &layout.areas[LIVE_PICTURE]);
         fix_picture_draw(&frame, canvas, layout.areas[LIVE_PICTURE]);
         if (panel)

@@ -6,14 +6,16 @@
 
 #include "lab/app/code/editor.h"
 #include "lab/app/numbers/figures.h"
+#include "lab/app/view/fix_list.h"
 #include "lab/modes/lesson/fix/table.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/steps/charts.h"
 #include "lab/tui/ui/controls.h"
 #include "sim/engine/hash.h"
 
-#define FIX_MAX_NUMBERED 9 /* The maximum number of options that have a digit key. */
-#define FIX_STORED_BYTES (CHANGES_MAX * (LINE_BYTES + 4))
+#define FIX_MAX_NUMBERED  9  /* The maximum number of options that have a digit key. */
+#define FIX_LABEL_COLUMNS 28 /* Authors may use this width, and typed changes are cut to it. */
+#define FIX_STORED_BYTES  (CHANGES_MAX * (LINE_BYTES + 4))
 
 struct fix {
     /* NULL until the Fix step opens, and again after its system is closed. */
@@ -37,9 +39,6 @@ struct fix {
 
 extern const struct screen fix_screen, replay_screen;
 
-/* Returns "Next: Answer" or "Next: At work". */
-const char *fix_get_next_label(const struct model *model);
-
 static inline struct fix *fix_of(const struct model *model)
 {
     return screen_state(model, &fix_screen);
@@ -48,6 +47,11 @@ static inline struct fix *fix_of(const struct model *model)
 static inline struct trial *fix_selected(const struct model *model)
 {
     return &fix_of(model)->table->trials[fix_of(model)->selected];
+}
+
+static inline bool fix_is_choosing(const struct fix *fix)
+{
+    return !fix->has_chosen && !fix->is_combining && table_has_untried_option(fix->table);
 }
 
 /* Continues an FNV-1a hash.  Stored progress contains its values, so they must never change. */
@@ -73,6 +77,8 @@ void fix_run_change(struct model *model, const struct change *change);
 
 /* --- Typed changes (own_change.c) ------------------------------------------------------------- */
 
+/* Appends to the typed commands of a change. Returns false if they become too long. */
+bool fix_append_commands(struct change *change, const char *commands);
 void fix_type_change(struct model *model);
 void fix_edit_selected(struct model *model);
 /* The listener's `guards` and `takes` callbacks, for commands that reach the normal prompt. */
@@ -89,14 +95,6 @@ bool fix_pending_edit(const struct model *model, struct change *change);
 /* Appends typed commands verbatim, and code edits as a summary: "Your edit: unlock after
  * commit". */
 void fix_add_custom_label(struct text *out, const char *commands, enum language language);
-
-/* Returns the number of numbered rows. Code edits are numbered like options. */
-static inline uint32_t fix_numbered_rows(const struct model *model)
-{
-    const struct fix *fix = fix_of(model);
-    return fix_has_code(model) && !fix->is_combining ? fix->table->trial_count - 1
-                                                     : fix->table->option_count;
-}
 
 /* --- Progress (stored.c) ---------------------------------------------------------------------- */
 
@@ -128,6 +126,14 @@ struct label {
     char text[512];
 };
 
+struct row_verdict {
+    enum fix_grade grade;
+    const char *word; /* Such as "pass". It is "" unless the row has finished. */
+};
+
+struct row_verdict fix_get_verdict(const struct trial *trial, bool is_best, enum language language);
+/* Capitalizes the first word, unless it is a percentile, a name or a setting. */
+struct label fix_capitalize(const char *styled);
 struct label fix_value(const struct value *value, enum language language);
 /* Formats the value of a cell, without a style. */
 struct label fix_cell(const struct fix_column *column, const struct trial *trial,
@@ -138,8 +144,6 @@ bool fix_counts_false_alarms(const struct fix_column *column);
 enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement);
 struct label fix_heading(const struct model *model, const struct fix_column *column);
-/* Returns the heading with a capital, for the top of a column or a card. */
-struct label fix_title(const struct model *model, const struct fix_column *column);
 /* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
 /* Formats the goal's operator with this limit. */
@@ -161,15 +165,14 @@ int64_t fix_goal_amount(const struct fix_column *column, const struct measuremen
 void fix_add_reason(struct text *out, const struct model *model, const struct trial *trial);
 /* Appends the sentence that says why a row's shortcut is no fix (shortcut_texts.c). */
 void fix_add_shortcut(struct text *out, const struct model *model, const struct trial *trial);
-/* Appends the longer explanation for --plain, which has no table to show the figures. */
+/* Appends the explanation for --plain, which also lists what the screen's picture would show. */
 void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
                     const struct trial *trial);
-/* Appends each goal's scenarios with their results, if there are more than a few. */
-void fix_add_scenario_list(struct text *out, const struct model *model,
-                           const struct fix_table *table, const struct trial *trial);
 
-/* --- Copying (markdown.c) --------------------------------------------------------------------- */
+/* --- The table as text (printed.c) ------------------------------------------------------------ */
 
+/* Appends "No change" and the first `option_count` options, which must have run. */
+void fix_append_table(struct text *out, const struct model *model, uint32_t option_count);
 void fix_copy_markdown(struct model *model);
 
 /* --- The goal and the hints (task.c) ---------------------------------------------------------- */
@@ -189,8 +192,6 @@ void fix_draw(const struct model *model, struct canvas *canvas);
  * ms". */
 struct label fix_cost(const struct model *model, const struct trial *trial);
 
-/* Returns the width beyond which the table shortens a label. */
-int fix_measure_labels(const struct model *model, const struct canvas *canvas, int columns);
 void fix_draw_table(const struct model *model, struct canvas *canvas, struct rect area);
 
 /* --- Charts (cards.c) ------------------------------------------------------------------------- */
@@ -202,7 +203,8 @@ struct fix_cards {
     struct label goal_title;
 };
 
-/* Chooses what shows the first goal over time. Returns false if its final value says it all. */
+/* Chooses the card that shows the first goal over time. Returns false if no card can. The chart
+ * lasts until the next call. */
 bool fix_choose_chart(struct panel_chart *to, const struct model *model);
 /* `frame` has the picture of `shown`. Returns false if the lesson needs no cards, because its run
  * is too short or its picture has a time axis. */

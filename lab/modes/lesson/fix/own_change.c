@@ -12,6 +12,13 @@
 
 static const struct screen change_field;
 
+bool fix_append_commands(struct change *change, const char *commands)
+{
+    struct text typed = {change->custom, sizeof change->custom, strlen(change->custom), false};
+    text_printf(&typed, "%s%s", typed.used ? " && " : "", commands);
+    return !typed.cut;
+}
+
 void fix_type_change(struct model *model)
 {
     prompt_open(model, "");
@@ -81,14 +88,14 @@ static bool run_typed_change(struct model *model, const char *line)
 {
     struct change change =
         fix_of(model)->is_combining ? fix_of(model)->combination : (struct change){0};
-    struct text commands = {change.custom, sizeof change.custom, strlen(change.custom), false};
-    text_printf(&commands, "%s%s", commands.used ? " && " : "", line + strspn(line, " "));
-    if (commands.cut)
+    if (!fix_append_commands(&change, line + strspn(line, " "))) {
         model_tell(model,
                    tr(model->language, "A change is limited to %d bytes.",
                       "변경 내용은 최대 %d바이트입니다."),
                    FIX_CUSTOM_BYTES - 1);
-    if (commands.cut || !validate(model, &change, line))
+        return false;
+    }
+    if (!validate(model, &change, line))
         return false;
     keys_leave_field(model);
     fix_run_change(model, &change);

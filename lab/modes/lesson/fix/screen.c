@@ -1,12 +1,10 @@
 /* Implements the screen of the Fix step and its keys. */
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/input/choice_list.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/steps/screen.h"
@@ -15,14 +13,14 @@
 
 /* --- Running rows ----------------------------------------------------------------------------- */
 
-static void select_row(struct model *model, uint32_t row)
+static void select_row(struct model *model, int row)
 {
     /* The rest of the old row's playback would not be visible. */
-    if (row != fix_of(model)->selected)
+    if ((uint32_t)row != fix_of(model)->selected)
         fix_selected(model)->is_playing = false;
     if (table_recommends(fix_of(model)->table, fix_selected(model)))
         fix_of(model)->has_seen_best = true;
-    fix_of(model)->selected = row;
+    fix_of(model)->selected = (uint32_t)row;
     fix_of(model)->is_hint_open = false;
     model->scroll = 0;
 }
@@ -49,7 +47,7 @@ static void work_unless_sliced(struct model *model)
 
 static void run_row(struct model *model, uint32_t row)
 {
-    select_row(model, row);
+    select_row(model, (int)row);
     table_queue(fix_of(model)->table, row, model->slices);
     fix_selected(model)->is_chosen = true;
     fix_of(model)->has_chosen |= row > 0;
@@ -79,7 +77,7 @@ enum fix_action fix_next_action(const struct model *model)
     const struct trial *selected = fix_selected(model);
     if (fix->is_combining)
         return FIX_RUN_COMBINATION;
-    if (fix->selected == 0 && !fix->has_chosen && table_has_untried_option(table))
+    if (fix->selected == 0 && fix_is_choosing(fix))
         return FIX_SELECT_FIRST;
     if (selected->state == TRIAL_UNTRIED)
         return FIX_RUN;
@@ -93,12 +91,6 @@ enum fix_action fix_next_action(const struct model *model)
     return FIX_SHOW_BEST;
 }
 
-const char *fix_get_next_label(const struct model *model)
-{
-    return fix_of(model)->leads_to_answer ? tr(model->language, "Next: Answer", "다음: 답변")
-                                          : tr(model->language, "Next: At work", "다음: 실무");
-}
-
 /* --- Combining -------------------------------------------------------------------------------- */
 
 static void begin_combining(struct model *model)
@@ -106,7 +98,7 @@ static void begin_combining(struct model *model)
     struct fix *fix = fix_of(model);
     fix->is_combining = true;
     fix->combination = fix_selected(model)->change;
-    select_row(model, fix->selected ? fix->selected : 1);
+    select_row(model, ui_max(1, (int)fix->selected));
 }
 
 static void stop_combining(struct model *model)
@@ -114,11 +106,11 @@ static void stop_combining(struct model *model)
     fix_of(model)->is_combining = false;
 }
 
-static void toggle_selected(struct model *model)
+static void toggle_option(struct model *model, int row)
 {
     struct fix *fix = fix_of(model);
-    if (fix->selected >= 1 && fix->selected <= fix->table->option_count)
-        fix->combination.sources ^= SOURCE_BIT(fix->selected - 1);
+    if (row >= 1 && (uint32_t)row <= fix->table->option_count)
+        fix->combination.sources ^= SOURCE_BIT(row - 1);
 }
 
 static void run_combination(struct model *model)
@@ -162,22 +154,13 @@ static void choose_selected(struct model *model)
 {
     if (fix_of(model)->code_session)
         code_editor_click(model);
-    else if (fix_of(model)->is_combining)
-        toggle_selected(model);
     else
         run_row(model, fix_of(model)->selected);
 }
 
 static void select_choice(struct model *model, int index)
 {
-    select_row(model, (uint32_t)index);
-}
-
-static void toggle_choice(struct model *model, int index)
-{
-    assert((uint32_t)index == fix_of(model)->selected);
-    (void)index;
-    toggle_selected(model);
+    select_row(model, fix_list_limit_selection(index, fix_is_choosing(fix_of(model))));
 }
 
 static bool get_fix_choices(const struct model *model, struct choice_list *list)
@@ -186,16 +169,14 @@ static bool get_fix_choices(const struct model *model, struct choice_list *list)
     if (!fix->table || fix->code_session)
         return false;
 
-    *list = (struct choice_list){.count = (int)fix->table->trial_count,
-                                 .selected = (int)fix->selected,
-                                 .select = select_choice,
-                                 .confirm = choose_selected,
-                                 .click_confirms = !fix->is_combining,
-                                 .has_baseline = true};
-    if (fix->is_combining)
-        list->toggle = toggle_choice;
-    else if (!table_has_untried_option(fix->table))
-        list->select_label = tr(model->language, "compare", "비교");
+    *list = fix_list_make_choices((int)fix->table->trial_count, (int)fix->selected,
+                                  fix_is_choosing(fix), model->language);
+    list->select = select_choice;
+    list->confirm = choose_selected;
+    if (fix->is_combining) {
+        list->toggle = toggle_option;
+        list->select_label = NULL;
+    }
     return true;
 }
 
@@ -228,7 +209,7 @@ static void step(struct model *model, int delta)
     else if (abs(delta) == PAGE_STEP && model->scroll_most > 0)
         model->scroll = step_within(model->scroll, delta > 0 ? 2 : -2, model->scroll_most);
     else
-        select_row(model, step_within(fix->selected, delta, fix->table->trial_count - 1));
+        choice_list_step(model, delta);
 }
 
 /* The search changes the load, so it runs in the sandbox, with the selected row's changes. */

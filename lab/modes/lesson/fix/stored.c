@@ -152,13 +152,6 @@ static void restore_tried_row(struct fix_table *table, const struct change *chan
     table->trials[row].saved_as = TRIAL_PASSED;
 }
 
-static bool append_typed_commands(struct change *change, const char *commands)
-{
-    struct text typed = {change->custom, sizeof change->custom, strlen(change->custom), false};
-    text_printf(&typed, "%s%s", typed.used ? " && " : "", commands);
-    return !typed.cut;
-}
-
 /* Options apply in the lesson's order, and a later option may override an earlier one. A record
  * lists them in the order in which they originally applied. An option that has since moved up in
  * the lesson therefore becomes typed commands, which apply last. Returns false if the typed
@@ -166,7 +159,7 @@ static bool append_typed_commands(struct change *change, const char *commands)
 static bool append_source(const struct fix_table *table, unsigned source, struct change *change)
 {
     if (source < FIX_MAX_OPTIONS && (change->custom[0] || change->sources > SOURCE_BIT(source)))
-        return append_typed_commands(change, table->sources[source]);
+        return fix_append_commands(change, table->sources[source]);
     change->sources |= SOURCE_BIT(source);
     return true;
 }
@@ -182,8 +175,7 @@ int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_t
 }
 
 /* Reads one source of a record and advances *record. Returns false if the lesson no longer has
- * that source. Version 0.7.0 wrote option numbers, which are rejected because they do not
- * identify the option. */
+ * that source. The number 0 stands for no option, and any other number is invalid. */
 static bool read_source(const struct model *model, const char **record, struct change *change)
 {
     const struct fix_table *table = fix_of(model)->table;
@@ -199,8 +191,7 @@ static bool read_source(const struct model *model, const char **record, struct c
     unsigned long number = strtoul(*record + is_hash, &end, is_hash ? 16 : 10);
     *record = end;
     if (!is_hash)
-        return number == 0 ||
-               (number == SOURCE_STORED + 1 && append_source(table, SOURCE_STORED, change));
+        return number == 0;
     int source = fix_find_source_by_hash(table, get_options_text(model), (uint32_t)number);
     return source >= 0 && table->sources[source] && append_source(table, (unsigned)source, change);
 }
@@ -215,7 +206,7 @@ static void restore_record(const struct model *model, const char *record)
         if (*record == '+')
             continue;
         if (*record == ' ')
-            is_valid &= append_typed_commands(&change, record + 1);
+            is_valid &= fix_append_commands(&change, record + 1);
         if (is_valid)
             restore_tried_row(fix_of(model)->table, &change);
         if (*record != ',')

@@ -100,11 +100,24 @@ enum style fix_cell_style(const struct fix_column *column, const struct trial *t
     return measurement->met && measurement->state == MEASURED ? STYLE_STRONG : STYLE_BAD;
 }
 
-struct label fix_title(const struct model *model, const struct fix_column *column)
+struct row_verdict fix_get_verdict(const struct trial *trial, bool is_best, enum language language)
+{
+    if (is_best)
+        return (struct row_verdict){FIX_GRADE_GOOD, tr(language, "best", "추천")};
+    if (trial->state == TRIAL_PASSED)
+        return (struct row_verdict){FIX_GRADE_GOOD, tr(language, "pass", "통과")};
+    if (trial->state == TRIAL_FAILED)
+        return (struct row_verdict){FIX_GRADE_BAD, tr(language, "fail", "실패")};
+    if (trial->state == TRIAL_REFUSED)
+        return (struct row_verdict){FIX_GRADE_WARNING, tr(language, "error", "오류")};
+    return (struct row_verdict){FIX_GRADE_NONE, ""};
+}
+
+struct label fix_capitalize(const char *styled)
 {
     struct label label = {""};
     char *word = label.text;
-    ui_unstyled(word, sizeof label.text, fix_heading(model, column).text);
+    ui_unstyled(word, sizeof label.text, styled);
 
     /* Percentiles, names and settings keep their case: "p99", "maxThreads", "kill -9". */
     const size_t length = strcspn(word, " ");

@@ -144,7 +144,6 @@ static void print_result(const struct model *model, const struct trial *row)
     char styled[4096] = "", sentences[4096];
     struct text text = TEXT(styled);
     fix_commentary(&text, model, table, row);
-    fix_add_scenario_list(&text, model, table, row);
     ui_unstyled(sentences, sizeof sentences, styled);
     print_changes(model);
     printf("%s\n%s\n",
@@ -162,27 +161,11 @@ static void print_result(const struct model *model, const struct trial *row)
     }
 }
 
-static void print_row_summary(const struct model *model, const struct trial *row)
+static void print_fix_table(const struct model *model, uint32_t option_count)
 {
-    const struct fix_table *table = fix_of(model)->table;
-    const enum language language = model->language;
-    printf("%s: %s", fix_label(model, &row->change).text,
-           row->state == TRIAL_PASSED ? tr(language, "pass", "통과")
-                                      : tr(language, "fail", "실패"));
-    for (uint32_t i = 0; trial_has_result(row) && i < table->column_count; i++)
-        printf("; %s %s", fix_heading(model, &table->columns[i]).text,
-               fix_cell(&table->columns[i], row, &row->measurements[i], language).text);
-    putchar('\n');
-}
-
-static void print_all_results(const struct model *model)
-{
-    const struct fix_table *table = fix_of(model)->table;
-    printf("\n%s\n", tr(model->language, "All options:", "전체 결과:"));
-    for (uint32_t i = 0; i <= table->option_count; i++) {
-        printf("%s  ", i ? GROUPED(i) : " ");
-        print_row_summary(model, &table->trials[i]);
-    }
+    char table[16384] = "";
+    fix_append_table(&TEXT(table), model, option_count);
+    printf("\n%s", table);
 }
 
 /* The best fix follows the result at once, so that a script needs the same input for any choice. */
@@ -373,7 +356,7 @@ static void run_selection(struct model *model)
     replay_row(model, row);
     print_result(model, row);
     if (is_first_choice)
-        print_all_results(model);
+        print_fix_table(model, fix_of(model)->table->option_count);
     print_best_fix(model);
 }
 
@@ -384,7 +367,8 @@ enum plain_way plain_fix(struct model *model)
     print_config_lines(model);
     print_option_names(model);
     plain_print_goals(model);
-    print_row_summary(model, &fix_of(model)->table->trials[0]);
+    print_fix_table(model, 0);
+    putchar('\n');
     restart(model);
     for (;;) {
         enum language language = model->language;

@@ -205,6 +205,7 @@ static void enter_only_selects_the_first_option(void **state)
     (void)state;
     assert_shows(lab, "Choose a fix");
     press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_UP); /* As in a topic, the baseline joins the list once a fix has run. */
     assert_selected_row(lab, AOF);
     assert_row(lab, AOF, "?");
 
@@ -513,7 +514,7 @@ static void a_long_table_scrolls_at_every_size(void **state)
         page_resize(lab, sizes[i][0], sizes[i][1]);
         press(lab, KEY_CODE_HOME);
         assert_shows(lab, "No change");
-        assert_shows(lab, "Option ↓");
+        assert_shows(lab, "Fix ↓");
         page_assert_nothing_cut(lab);
         press(lab, KEY_CODE_END);
         assert_selected_row(lab, MEMORY);

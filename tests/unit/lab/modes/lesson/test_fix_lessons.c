@@ -90,6 +90,15 @@ static void check_word_budget(struct lab *lab)
         report_problem(lab, "too many words", GROUPED(screen.word_count));
 }
 
+/* Until a fix has run, "No change" has no target. It is as tall as the first option, at `row`. */
+static int count_untargeted_rows(struct lab *lab, int row)
+{
+    if (!fix_is_choosing(fix_of(&lab->model)))
+        return 0;
+    return 1 + spot_is(canvas_spot_at(&lab->canvas, row + 1, lab->canvas.columns / 2),
+                       choice_list_make_spot(1));
+}
+
 /* The cards, the table and the button are found by their click targets. */
 static void check_gaps(struct lab *lab)
 {
@@ -113,6 +122,8 @@ static void check_gaps(struct lab *lab)
         if (row == canvas->rows && sections[i].kind == SPOT_TIME)
             continue;
         int gap = row - 1 - sections[i].heading_rows;
+        if (sections[i].kind == SPOT_CHOICE)
+            gap -= count_untargeted_rows(lab, row);
         gap += sections[i].kind == SPOT_TIME && !canvas_is_blank(canvas, gap, 0);
         if (row == canvas->rows || gap <= top || !canvas_is_blank(canvas, gap, 0))
             report_problem(lab, "no gap above", sections[i].name);
@@ -128,7 +139,7 @@ static void check_table_gap(struct lab *lab)
     while (row < canvas->rows &&
            canvas_spot_at(canvas, row, canvas->columns / 2).kind != SPOT_CHOICE)
         row++;
-    if (!canvas_is_blank(canvas, row - 2, 0))
+    if (!canvas_is_blank(canvas, row - 2 - count_untargeted_rows(lab, row), 0))
         report_problem(lab, "no gap above", "table");
 }
 

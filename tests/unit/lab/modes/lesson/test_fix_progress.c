@@ -72,7 +72,7 @@ static void a_stored_row_is_never_restored_as_a_different_option(void **state)
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "set cache save=\"1 1\"");
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_selected_row(lab, "No change");
+    assert_int_equal(fix_of(&lab->model)->selected, 0);
     assert_row(lab, "New option", "?");
     assert_row(lab, AOF, "✓ ");
     assert_row(lab, RDB, "?");
@@ -288,9 +288,9 @@ static void plain_mode_needs_a_choice_and_ends_on_the_best_fix(void **state)
 {
     (void)state;
     struct lab *lab = open_fix(1, 80, 24);
-    ASSERT_PLAIN_PRINTS(lab, "\n3\n\n\n", "No change: fail", "Option 1 is selected", "Failed.",
-                        "2  " RDB ": fail", "Best fix: " AOF "\nThe AOF reaches the disk",
-                        "Check your own Redis.");
+    ASSERT_PLAIN_PRINTS(lab, "\n3\n\n\n", "Result\n  No change ", "   fail\n",
+                        "Option 1 is selected", "Failed.", "  2 " RDB, "   fail\n* 3 " MEMORY,
+                        "Best fix: " AOF "\nThe AOF reaches the disk", "Check your own Redis.");
     close_lab(lab);
 }
 

@@ -119,8 +119,7 @@ static void draw_comparison(struct lab *lab, unsigned baseline_side, const struc
         frames[i].variants[0] = frames[i].variants[side];
     }
     struct rect area = canvas_open(size);
-    assert_int_equal(picture_draw_compared(&frames[1], &frames[0], 0, &canvas, area),
-                     picture_compared_rows(&frames[1], &frames[0], 0, &canvas, area));
+    assert_in_range(picture_draw_compared(&frames[1], &frames[0], &canvas, area), 1, area.rows);
     assert_false(has_flaw());
 }
 
@@ -129,7 +128,7 @@ static void a_power_cut_empties_both_layers_at_once(void **state)
     (void)state;
     struct lab *lab = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
     run_to(lab, 30500);
-    picture_draw_compared(current_frame(lab), NULL, 0, &canvas, canvas_open(&large));
+    picture_draw_compared(current_frame(lab), NULL, &canvas, canvas_open(&large));
     assert_int_equal(require_cell("1,480 lost")->style, STYLE_BAD);
     assert_int_equal(require_cell("2,461 lost")->style, STYLE_BAD);
     close_lab(lab);
@@ -185,13 +184,13 @@ static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
     int64_t before = metric(early, "chat.queued"), after = metric(late, "chat.queued");
     assert_true(before > 0 && before < 1000 && after > before);
     text_printf(&TEXT(change), "%d → %s", (int)before, GROUPED((uint64_t)after));
-    picture_draw_compared(current_frame(late), &baseline, 0, &canvas, canvas_open(&large));
+    picture_draw_compared(current_frame(late), &baseline, &canvas, canvas_open(&large));
     assert_int_equal(require_cell(change)[6].style, STYLE_BAD);
     assert_int_equal(require_cell("server")->style, STYLE_STRONG); /* Its threads are used up. */
     assert_int_equal(require_cell("users")->style, STYLE_MUTED);
-    picture_draw_compared(&baseline, NULL, 0, &canvas, canvas_open(&small));
+    picture_draw_compared(&baseline, NULL, &canvas, canvas_open(&small));
     int column = column_of("server");
-    picture_draw_compared(current_frame(late), &baseline, 0, &canvas, canvas_open(&small));
+    picture_draw_compared(current_frame(late), &baseline, &canvas, canvas_open(&small));
     assert_int_equal(column_of("server"), column);
     close_lab(early);
     close_lab(late);
@@ -204,7 +203,7 @@ static void an_option_is_drawn_on_the_picture_of_no_change(void **state)
     struct lab *without_aof = open_at_moment(PLUG, 0, AT_RESULT),
                *with_aof = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
     flow_stage(&baseline, &without_aof->model);
-    picture_draw_compared(current_frame(with_aof), &baseline, 0, &canvas, canvas_open(&large));
+    picture_draw_compared(current_frame(with_aof), &baseline, &canvas, canvas_open(&large));
     assert_int_equal(require_cell("42,274 → 3,941 lost")[9].style, STYLE_WARN);
     assert_null(cell_of("AOF buffer"));
     close_lab(without_aof);

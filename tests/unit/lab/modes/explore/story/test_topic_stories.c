@@ -36,7 +36,7 @@ static struct spot find_next_target(struct lab *lab)
     if (story_is_guessing(explore) && !explore->position.guess_number)
         return choice_list_make_spot(0);
     if (story_awaits_response(explore) && explore_list_values(explore, values) > 1)
-        return choice_list_make_spot(0);
+        return choice_list_make_spot(1);
     return spot_key("Enter");
 }
 
