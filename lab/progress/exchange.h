@@ -5,6 +5,6 @@
 #define LAB_PROGRESS_EXCHANGE_H
 
 #define EXCHANGE_NAME   "outage-progress"
-#define EXCHANGE_HEADER EXCHANGE_NAME " 4"
+#define EXCHANGE_HEADER EXCHANGE_NAME " 5"
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/progress/exchange.h"
+#include "lab/progress/migration.h"
 #include "lab/progress/store.h"
 
 enum fault {
@@ -22,6 +23,7 @@ struct import {
     size_t used;
     enum language language;
     struct text *why;
+    bool is_old; /* Its records need the migration. */
 };
 
 static bool fault(struct import *import, const char *at, enum fault id, const char *words,
@@ -164,11 +166,13 @@ static bool read_header(struct import *import)
     size_t name = strlen(EXCHANGE_NAME), bytes = (size_t)(import->end - import->line);
     while (bytes && (import->line[bytes - 1] == ' ' || import->line[bytes - 1] == '\t'))
         bytes--; /* as mail programs add them */
-    static const char *const headers[] = {EXCHANGE_HEADER, EXCHANGE_NAME " 3", EXCHANGE_NAME " 2",
-                                          EXCHANGE_NAME " 1"};
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
+    static const char *const headers[] = {EXCHANGE_HEADER, EXCHANGE_NAME " 4", EXCHANGE_NAME " 3",
+                                          EXCHANGE_NAME " 2", EXCHANGE_NAME " 1"};
+    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++) {
+        import->is_old = i > 0;
         if (bytes == strlen(headers[i]) && memcmp(import->line, headers[i], bytes) == 0)
             return true;
+    }
     bool ours = bytes > name && memcmp(import->line, EXCHANGE_NAME " ", name + 1) == 0;
     return fault(import, import->line, ours ? FAULT_NEWER_TEXT : FAULT_NO_HEADER, NULL, 0);
 }
@@ -208,7 +212,7 @@ static const char *foreign_byte(const char *text, size_t bytes)
 }
 
 static bool put_lines(struct progress *progress, struct import *import, const char *text,
-                      size_t bytes, uint32_t *added)
+                      size_t bytes)
 {
     size_t at = 0;
     const char *foreign = foreign_byte(text, bytes);
@@ -226,11 +230,46 @@ static bool put_lines(struct progress *progress, struct import *import, const ch
         skip_blanks(import);
         if (import->at == import->end || *import->at == '#')
             continue;
-        int before = sqlite3_total_changes(progress->db);
         taken = read_record(import, &id, cells) &&
                 store_put(progress, (enum record_id)id, cells, PUT_MERGE);
-        *added += sqlite3_total_changes(progress->db) != before;
     }
+    return taken;
+}
+
+static bool merge_records(struct progress *progress, struct progress *from, enum record_id id)
+{
+    const struct record_kind *kind = &record_kinds[id];
+    char sql[64] = "";
+    text_printf(&TEXT(sql), "SELECT * FROM %s", kind->name);
+    sqlite3_stmt *row = store_prepare(from, sql);
+    int code;
+    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+        struct column_value cells[COLUMNS_MAX];
+        for (int i = 0; i < (int)kind->count; i++) {
+            cells[i].number = sqlite3_column_int64(row, i);
+            cells[i].text = migration_get_text(row, i);
+            cells[i].bytes = strlen(cells[i].text);
+        }
+        if (!store_put(progress, id, cells, PUT_MERGE))
+            break;
+    }
+    sqlite3_finalize(row);
+    return code == SQLITE_DONE;
+}
+
+/* The text is migrated by itself in memory, so only present records meet those of the file. */
+static bool merge_text(struct progress *progress, struct import *import, const char *text,
+                       size_t bytes)
+{
+    char why[256];
+    struct progress staged = {0};
+    bool taken = sqlite3_open(":memory:", &staged.db) == SQLITE_OK &&
+                 version_upgrade(staged.db, 0, why, sizeof why) &&
+                 put_lines(&staged, import, text, bytes) &&
+                 (!import->is_old || migration_rewrite_records(staged.db));
+    for (enum record_id id = 0; taken && id < RECORD_COUNT; id++)
+        taken = merge_records(progress, &staged, id);
+    store_close(&staged);
     return taken;
 }
 
@@ -246,8 +285,11 @@ bool progress_import(struct progress *progress, const char *text, size_t bytes, 
     }
     import.texts = malloc(bytes + 1);
     bool taken = import.texts && store_begin(progress);
-    if (taken)
-        taken = store_end(progress, put_lines(progress, &import, text, bytes, added));
+    if (taken) {
+        const int before = sqlite3_total_changes(progress->db);
+        taken = store_end(progress, merge_text(progress, &import, text, bytes));
+        *added = (uint32_t)(sqlite3_total_changes(progress->db) - before);
+    }
     free(import.texts);
     if (!taken && !why->used)
         progress_words(progress, language, why);

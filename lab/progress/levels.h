@@ -28,7 +28,7 @@ struct saved_levels {
 /* `changes` lists their names with commas, and is "" for a fact without a design. */
 bool progress_level_store(struct progress *progress, const char *brief, enum level_fact fact,
                           uint32_t level, const char *changes, uint64_t now_ms);
-/* This includes what 0.14.0 stored. The caller frees the result, which is never NULL. */
+/* The caller frees the result, which is never NULL. */
 struct saved_levels *progress_levels_read(struct progress *progress, const char *brief);
 
 #endif

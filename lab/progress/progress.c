@@ -294,8 +294,8 @@ bool progress_note(struct progress *progress, const struct saved_note *note, uin
 {
     return keep(progress, RECORD_NOTE,
                 (const struct column_value[]){time_of(note->meeting_ms), words(note->lesson),
-                                              number(note->kind), words(note->words),
-                                              time_of(now_ms), time_of(now_ms)});
+                                              number(0), words(note->words), time_of(now_ms),
+                                              time_of(now_ms)});
 }
 
 bool progress_language(struct progress *progress, enum language *language)

@@ -185,12 +185,10 @@ uint32_t progress_sentences(struct progress *progress, const char *lesson, uint6
                             struct saved_sentence *to, uint32_t most);
 
 /* What `n` puts into the notes; the same words twice are one note. */
-enum note_kind { NOTE_FIGURE, NOTE_WORK, NOTE_FILE };
 struct saved_note {
     uint64_t meeting_ms;
     char lesson[SAVED_LESSON_BYTES];
-    enum note_kind kind;
-    char words[SAVED_WORDS_BYTES]; /* "received OK: 42,298"; a line to type; the path of a file */
+    char words[SAVED_WORDS_BYTES];
 };
 bool progress_note(struct progress *progress, const struct saved_note *note, uint64_t now_ms);
 uint32_t progress_notes(struct progress *progress, uint64_t meeting_ms, const char *lesson,

@@ -184,7 +184,7 @@ uint32_t progress_notes(struct progress *progress, uint64_t meeting_ms, const ch
 {
     uint32_t count = 0;
     sqlite3_stmt *rows = rows_about(progress,
-                                    "SELECT meeting, lesson, kind, words FROM note"
+                                    "SELECT meeting, lesson, words FROM note"
                                     " WHERE lesson=? AND meeting=? ORDER BY kind, taken, words",
                                     lesson, meeting_ms);
     for (; rows_next(rows); count++) {
@@ -193,8 +193,7 @@ uint32_t progress_notes(struct progress *progress, uint64_t meeting_ms, const ch
         struct saved_note *note = &to[count];
         note->meeting_ms = row_time(rows, 0);
         row_text(rows, 1, note->lesson, sizeof note->lesson);
-        note->kind = (enum note_kind)row_small(rows, 2);
-        row_text(rows, 3, note->words, sizeof note->words);
+        row_text(rows, 2, note->words, sizeof note->words);
     }
     return count;
 }

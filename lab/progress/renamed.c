@@ -1,8 +1,9 @@
-/* Migrates the progress records of a lesson whose id has changed. */
+/* Migrates the records of a user's lesson, whose id lacked its course in 0.1.0. That cannot happen
+ * when the file opens, because the new id is unknown until the lesson's folder is opened. */
 #include "lab/progress/rows.h"
 
-/* The records are copied rather than moved, so that an older version still finds its data. The
- * copies belong to no meeting, because its notes would otherwise list the lesson twice. */
+/* The originals stay for the notes of their meeting. The copies belong to no meeting, because its
+ * notes would otherwise list the lesson twice. */
 static const char *const copies[] = {
     "INSERT OR IGNORE INTO attempt SELECT ?2, started, step, seed, 0, lines, changed"
     " FROM attempt WHERE lesson=?1",
@@ -16,6 +17,7 @@ static const char *const copies[] = {
     "INSERT OR IGNORE INTO sentence SELECT ?2, started, question, person, name, words, changed"
     " FROM sentence WHERE lesson=?1",
     "INSERT OR IGNORE INTO run SELECT ?2, started, words, changed FROM run WHERE lesson=?1",
+    "UPDATE result SET words='lesson ' || ?2 WHERE topic='position' AND words='lesson ' || ?1",
 };
 
 bool progress_renamed(struct progress *progress, const char *before, const char *lesson)

@@ -118,7 +118,8 @@ static bool connect(struct progress *progress, int flags)
     if (code == SQLITE_OK) {
         sqlite3_extended_result_codes(progress->db, 1);
         sqlite3_busy_timeout(progress->db, BUSY_MS);
-        sqlite3_exec(progress->db, "PRAGMA synchronous=EXTRA", NULL, NULL, NULL);
+        sqlite3_exec(progress->db, "PRAGMA synchronous=EXTRA; PRAGMA temp_store=MEMORY", NULL, NULL,
+                     NULL);
         return true;
     }
     store_trouble(progress, flags & SQLITE_OPEN_CREATE ? TROUBLE_NOT_MADE : TROUBLE_NOT_READ,
@@ -149,18 +150,52 @@ static bool set_aside(struct progress *progress)
     return true;
 }
 
+/* A journal needs the folder; the file itself may be one that can be read only. */
+static bool can_write(const struct progress *progress)
+{
+    char path[STORE_PATH_BYTES];
+    snprintf(path, sizeof path, "%s", progress->path);
+    return sqlite3_db_readonly(progress->db, "main") == 0 &&
+           faccessat(AT_FDCWD, dirname(path), W_OK, AT_EACCESS) == 0;
+}
+
+/* Returns NULL on failure. */
+static sqlite3 *copy_to_memory(sqlite3 *db)
+{
+    sqlite3 *copy;
+    sqlite3_backup *backup = NULL;
+    if (sqlite3_open(":memory:", &copy) == SQLITE_OK)
+        backup = sqlite3_backup_init(copy, "main", db, "main");
+    const bool is_copied = backup && sqlite3_backup_step(backup, -1) == SQLITE_DONE;
+    sqlite3_backup_finish(backup);
+    if (is_copied)
+        return copy;
+
+    sqlite3_close(copy);
+    return NULL;
+}
+
+/* A file that cannot be migrated still shows its progress, through a copy in memory. The copy is
+ * made first, because a failed write can leave the file unreadable until the disk has room. */
 static void migrate(struct progress *progress, int version)
 {
     char why[256] = "";
-    if (sqlite3_db_readonly(progress->db, "main") == 1) {
+    sqlite3 *copy = version ? copy_to_memory(progress->db) : NULL;
+    if (!can_write(progress))
         store_trouble(progress, TROUBLE_READ_ONLY, progress->path, NULL);
+    else if (version_migrate(progress, version, why, sizeof why))
+        progress->writable = true;
+    else
+        store_trouble(progress, version ? TROUBLE_NOT_MIGRATED : TROUBLE_NOT_MADE, progress->path,
+                      why);
+
+    if (!progress->writable && copy && version_upgrade(copy, version, why, sizeof why)) {
+        sqlite3_close(progress->db);
+        progress->db = copy;
         return;
     }
-    progress->writable = version_migrate(progress, version, why, sizeof why);
-    if (progress->writable)
-        return;
-    store_trouble(progress, version ? TROUBLE_NOT_MIGRATED : TROUBLE_NOT_MADE, progress->path, why);
-    if (!version)
+    sqlite3_close(copy);
+    if (!progress->writable && !version)
         store_close(progress);
 }
 
@@ -198,15 +233,6 @@ static bool newer(struct progress *progress, int version)
         return false;
     store_trouble(progress, TROUBLE_NEWER, progress->path, number);
     return true;
-}
-
-/* A journal needs the folder; the file itself may be one that can be read only. */
-static bool can_write(const struct progress *progress)
-{
-    char path[STORE_PATH_BYTES];
-    snprintf(path, sizeof path, "%s", progress->path);
-    return sqlite3_db_readonly(progress->db, "main") == 0 &&
-           faccessat(AT_FDCWD, dirname(path), W_OK, AT_EACCESS) == 0;
 }
 
 static void store_check_file(struct progress *progress)

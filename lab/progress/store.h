@@ -58,12 +58,14 @@ bool store_put(struct progress *progress, enum record_id id, const struct column
 
 /* --- versions (versions.c) -------------------------------------------------------------------- */
 
-#define STORE_VERSION     6
+#define STORE_VERSION     7
 #define STORE_APPLICATION 0x6f757467 /* "outg" */
 
 /* The statement that leads from version `from` to the next. */
 const char *version_step(int from);
-/* In one transaction, with a copy of a file that had records.  False with the reason: the file is
+/* Brings the tables and the records up to date, in one transaction. */
+bool version_upgrade(sqlite3 *db, int from, char *why, size_t bytes);
+/* The same, with a copy of a file that had records.  False with the reason: the file is
  * as it was. */
 bool version_migrate(struct progress *progress, int from, char *why, size_t bytes);
 /* `path` followed by `suffix`, and -2, -3 ... where that is there already. */

@@ -1,7 +1,7 @@
 /* The schema, version by version: what leads from one to the next, and the copy that is kept of the
  * one before.
  *
- * Versions only add tables and columns: an older program can go on reading a newer file. */
+ * Versions 1 to 6 add tables, and version 7 rewrites old records (migration.h). */
 #include "lab/progress/store.h"
 
 #include <errno.h>
@@ -11,7 +11,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const char *const steps[STORE_VERSION] = {
+#include "lab/progress/migration.h"
+#include "lab/tui/term/host.h"
+
+static const char *const steps[] = {
     /* 1: alone */
     "CREATE TABLE attempt(lesson TEXT NOT NULL, started INTEGER NOT NULL, step INTEGER NOT NULL,"
     " seed INTEGER NOT NULL, meeting INTEGER NOT NULL, lines TEXT NOT NULL, changed INTEGER NOT "
@@ -113,15 +116,13 @@ static bool copy_keep(struct progress *progress, int version, char *why, size_t 
     return false;
 }
 
-bool version_migrate(struct progress *progress, int from, char *why, size_t bytes)
+bool version_upgrade(sqlite3 *db, int from, char *why, size_t bytes)
 {
     char number[160];
-    sqlite3 *db = progress->db;
-    if (from > 0 && !copy_keep(progress, from, why, bytes))
-        return false;
     bool done = sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK;
-    for (int i = from; done && i < STORE_VERSION; i++)
+    for (int i = from; done && i < (int)(sizeof steps / sizeof *steps); i++)
         done = sqlite3_exec(db, version_step(i), NULL, NULL, NULL) == SQLITE_OK;
+    done = done && (from == 0 || migration_rewrite_records(db));
     snprintf(number, sizeof number, "PRAGMA application_id=%d; PRAGMA user_version=%d; COMMIT",
              STORE_APPLICATION, STORE_VERSION);
     done = done && sqlite3_exec(db, number, NULL, NULL, NULL) == SQLITE_OK;
@@ -130,4 +131,11 @@ bool version_migrate(struct progress *progress, int from, char *why, size_t byte
     if (!sqlite3_get_autocommit(db))
         sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
     return done;
+}
+
+bool version_migrate(struct progress *progress, int from, char *why, size_t bytes)
+{
+    /* The page would store the copy forever, where nobody can reach it. */
+    return (from == 0 || host_is_page() || copy_keep(progress, from, why, bytes)) &&
+           version_upgrade(progress->db, from, why, bytes);
 }

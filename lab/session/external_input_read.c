@@ -222,15 +222,11 @@ static bool kind_read(const struct command *command, unsigned word,
     static const struct {
         const char *name;
         enum external_app_input_kind kind;
-    } kinds[] = {{"opens", EXTERNAL_APP_CONNECT},
-                 {"says", EXTERNAL_APP_SEND},
-                 {"inline", EXTERNAL_APP_SEND},
-                 {"reads", EXTERNAL_APP_RESUME_READING},
-                 {"rests", EXTERNAL_APP_STOP_READING},
-                 {"closes", EXTERNAL_APP_CLOSE},
-                 {"writes", EXTERNAL_APP_LEGACY_PIPELINE},
-                 {"leaves", EXTERNAL_APP_CLOSE_NOW},
-                 {"probes", EXTERNAL_APP_KEEPALIVE},
+    } kinds[] = {{"opens", EXTERNAL_APP_CONNECT},      {"says", EXTERNAL_APP_SEND},
+                 {"inline", EXTERNAL_APP_SEND},        {"reads", EXTERNAL_APP_RESUME_READING},
+                 {"rests", EXTERNAL_APP_STOP_READING}, {"closes", EXTERNAL_APP_CLOSE},
+                 {"writes", EXTERNAL_APP_PIPELINE}, /* Older shared runs have this word. */
+                 {"leaves", EXTERNAL_APP_CLOSE_NOW},   {"probes", EXTERNAL_APP_KEEPALIVE},
                  {"pipes", EXTERNAL_APP_PIPELINE}};
     if (word >= command->count)
         return report_missing_word(command, error);

@@ -133,7 +133,7 @@ static void external_app_on_socket(struct world *world, uint32_t id, uint32_t co
         break;
     case SOCKET_CONNECTED:
     case SOCKET_WRITABLE:
-        if (!conn->pipeline_kind)
+        if (!conn->is_in_pipeline)
             flush_app_requests(world, id, conn);
         finish_deferred_close(world, id, number);
         break;
@@ -239,9 +239,8 @@ static bool send_app_request(struct world *world, uint32_t id,
     struct message *message = vector_push(&world->region, &conn->unsent, sizeof *message);
     if (message == NULL)
         return false;
-    *message = (struct message){.bytes = input->wire_bytes,
-                                .type = RESP_QUERY,
-                                .command.tag = conn->pipeline_kind == EXTERNAL_APP_PIPELINE};
+    *message = (struct message){
+        .bytes = input->wire_bytes, .type = RESP_QUERY, .command.tag = conn->is_in_pipeline != 0};
     char *to = payload_write_kept(world, message, input->bytes);
     if (to == NULL) {
         conn->unsent.count--;
@@ -266,7 +265,7 @@ static bool send_app_request(struct world *world, uint32_t id,
     } else {
         external_app_log_no_reply(world, id);
     }
-    if (conn->unsent.count == 1 && !conn->pipeline_kind)
+    if (conn->unsent.count == 1 && !conn->is_in_pipeline)
         flush_app_requests(world, id, conn);
     return true;
 }
@@ -292,10 +291,9 @@ bool external_app_input(struct world *world, const struct external_app_input *in
     switch (input->kind) {
     case EXTERNAL_APP_SEND:
         return send_app_request(world, id, conn, input);
-    case EXTERNAL_APP_LEGACY_PIPELINE:
     case EXTERNAL_APP_PIPELINE:
-        conn->pipeline_kind = conn->pipeline_kind != 0 ? 0 : input->kind;
-        if (!conn->pipeline_kind)
+        conn->is_in_pipeline = !conn->is_in_pipeline;
+        if (!conn->is_in_pipeline)
             flush_app_requests(world, id, conn);
         return true;
     case EXTERNAL_APP_RESUME_READING:

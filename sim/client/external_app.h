@@ -24,9 +24,6 @@ enum external_app_input_kind {
     /* The app closed after its last reply. In a replay with later replies, the close waits for
      * them. */
     EXTERNAL_APP_CLOSE,
-    /* Like EXTERNAL_APP_PIPELINE, but each reply is a separate write(). Older shared runs use
-     * it. */
-    EXTERNAL_APP_LEGACY_PIPELINE,
     EXTERNAL_APP_CLOSE_NOW, /* Closes immediately, even if replies are outstanding. */
     EXTERNAL_APP_KEEPALIVE, /* The app's kernel sent a keepalive probe. */
     /* Starts or ends a pipeline. The commands in between were sent in one write. */

@@ -22,8 +22,8 @@ struct external_app_connection_state {
     uint64_t last_sent_ns; /* When the newest of those requests was sent. */
     /* struct message, waiting for socket space or for the rest of a pipeline */
     struct vector unsent;
-    /* EXTERNAL_APP_PIPELINE or EXTERNAL_APP_LEGACY_PIPELINE while a write() is incomplete */
-    uint32_t pipeline_kind;
+    /* The app's write() is incomplete. */
+    uint32_t is_in_pipeline;
     uint32_t reply_mode;         /* enum external_app_reply_mode */
     uint32_t close_requested;    /* 1 if it closes after the last reply */
     uint32_t handshake_requests; /* number of leading requests that only set up the connection */

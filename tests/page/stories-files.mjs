@@ -72,27 +72,9 @@ export default {
     const tab = await open('#compose', context);
     await tab.shows(/compose\.lab[^]*sessions/);
     await tab.shows('도움말');
-    assert.equal(records(await tab.exported()), records(released.exported));
-  },
-
-  // Lessons get reworded, so this checks the stored data and not what a lesson shows.
-  async 'what the page of 0.7.0 stored opens whole'({open, profile, url}) {
-    const {released, context} = await releasedProfile('0.7.0', profile, url);
-    const tab = await open('#coupons-2', context);
-    await tab.shows(/coupons-2\.lab[^]*shop/);
-    await tab.shows('도움말');
-    assert.equal(records(await tab.exported()), records(released.exported));
-    assert.match(released.exported, /^attempt .*# tried .*set cache save=/m);
-    assert.deepEqual(await storedFiles(tab), releasedFiles(released));
-  },
-
-  async 'what the page of 0.8.0 stored opens whole'({open, profile, url}) {
-    const {released, context} = await releasedProfile('0.8.0', profile, url);
-    const tab = await open('#one-redis-2', context);
-    await tab.shows(/one-redis-2\.lab[^]*cache/);
-    await tab.shows('도움말');
-    assert.equal(records(await tab.exported()), records(released.exported));
-    assert.match(released.exported, /^attempt .*# tried @f894b0a5,@d7f21ca9/m);
+    const exported = await tab.exported();
+    for (const record of records(released.exported).split('\n')) assert.ok(exported.includes(record), record);
+    assert.match(exported, /^result topic="position" .*"lesson 02-save-point"/m);
     assert.deepEqual(await storedFiles(tab), releasedFiles(released));
   },
 

@@ -120,11 +120,8 @@ void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint
 {
     const struct recap_filler filler = {fill, user, false};
     struct recap raw = {0};
-    const struct block *ask = next_block(text, STEP_WATCH, act, BLOCK_ASK, NULL);
-    ask = ask ? ask : next_block(text, STEP_EXPLAIN, act, BLOCK_ASK, NULL);
     lesson_facts(&TEXT(raw.parts[RECAP_SCENARIO]), text, STEP_PREDICT, act);
     read_explanation(text, act, &TEXT(raw.parts[RECAP_CAUSE]), &TEXT(raw.parts[RECAP_TERM]));
-    text_add(&TEXT(raw.parts[RECAP_PROMPT]), ask ? ask->words : "");
     for (enum recap_part part = 0; part < RECAP_CHOSEN; part++)
         set_part(recap, part, raw.parts[part], filler);
 }
@@ -132,8 +129,8 @@ void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint
 static struct saved_result part_key(const struct saved_attempt *attempt, enum language language,
                                     enum recap_part part)
 {
-    static const char *const names[RECAP_PARTS] = {"scenario", "cause", "term",   "prompt",
-                                                   "observed", "next",  "chosen", "feedback"};
+    static const char *const names[RECAP_PARTS] = {"scenario", "cause",  "term",    "observed",
+                                                   "next",     "chosen", "feedback"};
     struct saved_result key = {.topic = RECAP_TOPIC, .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
     text_printf(&TEXT(key.name), "%s/%s", names[part], tr(language, "en", "ko"));

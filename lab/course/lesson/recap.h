@@ -12,7 +12,6 @@ enum recap_part {
     RECAP_SCENARIO,
     RECAP_CAUSE,    /* The first sentence of the explanation. */
     RECAP_TERM,     /* The term with its definition. */
-    RECAP_PROMPT,   /* The question for which older versions collected takeaways. */
     RECAP_OBSERVED, /* What a core topic's run showed. It has this instead of a cause. */
     RECAP_NEXT,     /* The lessons to take after the meeting. */
     RECAP_CHOSEN,   /* The fixes that the group ran, one on each line. */
@@ -36,7 +35,7 @@ void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint
                        lesson_fill *fill, void *user);
 bool recap_store(struct progress *progress, const struct saved_attempt *attempt,
                  enum language language, const struct recap *recap, uint64_t now_ms);
-/* Returns false if the attempt has no recap, as in version 0.7.0 and earlier. */
+/* Returns false if the attempt has no recap. */
 bool recap_load(struct progress *progress, const struct saved_attempt *attempt,
                 enum language language, struct recap *recap);
 /* The question that asks for the takeaways. */

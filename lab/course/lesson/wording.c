@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "lab/course/lesson/retired.h"
 #include "lab/session/language/language.h"
 
 #define WORDING_TOPIC        "meeting-wording"
@@ -13,11 +12,11 @@
 #define WORDING_ASKED_BYTES  500 /* A result keeps only this much of its question. */
 
 static struct saved_result wording_make_key(const struct saved_attempt *attempt, const char *name,
-                                            enum language language)
+                                            const char *part)
 {
     struct saved_result key = {.topic = WORDING_TOPIC, .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
-    text_printf(&TEXT(key.name), "%s/%s", name, tr(language, "en", "ko"));
+    text_printf(&TEXT(key.name), "%s/%s", name, part);
     return key;
 }
 
@@ -50,6 +49,15 @@ static void wording_append_record(struct text *record, const struct lesson_text 
     text_add(record, recap.parts[RECAP_SCENARIO]);
 }
 
+/* Every guess comes here, but only the first needs to wait for the disk. */
+static bool wording_update(struct progress *progress, struct saved_result key, const char *text,
+                           uint64_t now_ms)
+{
+    char stored[WORDING_RECORD_BYTES];
+    progress_result_find(progress, &key, stored, sizeof stored);
+    return strcmp(text, stored) == 0 || progress_result_text(progress, &key, text, now_ms);
+}
+
 bool wording_store(struct progress *progress, const struct saved_attempt *attempt,
                    const struct lesson *lesson, const char *name, uint64_t now_ms)
 {
@@ -60,12 +68,12 @@ bool wording_store(struct progress *progress, const struct saved_attempt *attemp
 
         char record[WORDING_RECORD_BYTES] = "";
         wording_append_record(&TEXT(record), &lesson->text[language], question);
-
-        /* Every guess comes here, but only the first needs to wait for the disk. */
-        char stored[WORDING_RECORD_BYTES];
-        struct saved_result key = wording_make_key(attempt, name, language);
-        progress_result_find(progress, &key, stored, sizeof stored);
-        if (strcmp(record, stored) != 0 && !progress_result_text(progress, &key, record, now_ms))
+        if (!wording_update(progress, wording_make_key(attempt, name, tr(language, "en", "ko")),
+                            record, now_ms))
+            return false;
+        if (language == LANGUAGE_EN &&
+            !wording_update(progress, wording_make_key(attempt, name, "unit"), question->unit,
+                            now_ms))
             return false;
     }
     return true;
@@ -83,7 +91,7 @@ bool wording_load(struct progress *progress, const struct saved_attempt *attempt
                   enum language language, struct wording *wording)
 {
     char record[WORDING_RECORD_BYTES];
-    struct saved_result key = wording_make_key(attempt, name, language);
+    struct saved_result key = wording_make_key(attempt, name, tr(language, "en", "ko"));
     memset(wording, 0, sizeof *wording);
     if (!progress_result_find(progress, &key, record, sizeof record))
         return false;
@@ -93,19 +101,19 @@ bool wording_load(struct progress *progress, const struct saved_attempt *attempt
     for (int i = 0; i < LESSON_CHOICES; i++)
         wording_set_part(&TEXT(wording->choices[i]), strsep(&rest, "\n"));
     wording_set_part(&TEXT(wording->scenario), rest);
+
+    key = wording_make_key(attempt, name, "unit");
+    progress_result_find(progress, &key, record, sizeof record);
+    wording_set_part(&TEXT(wording->unit), record);
     return true;
 }
 
 bool wording_has_changed(const struct lesson *lesson, const struct saved_counted *counted)
 {
-    const struct retired_question *retired = retired_find(counted->lesson, counted->question);
-
     for (enum language language = 0; language < LANGUAGES; language++) {
         const struct question *question =
             wording_find_question(lesson, counted->question, language);
-        if (question && strncmp(question->words, counted->asked, WORDING_ASKED_BYTES) == 0)
-            return false;
-        if (!question && retired && strcmp(retired->text[language][0], counted->asked) == 0)
+        if (!question || strncmp(question->words, counted->asked, WORDING_ASKED_BYTES) == 0)
             return false;
     }
     return counted->asked[0] != 0;

@@ -27,7 +27,7 @@ static struct path_step_info describe_lesson_step(const struct model *model, uin
                                    .is_due = home->due[index]};
 }
 
-/* Earlier versions ticked a topic for the first tour of the experiment that names it. */
+/* The first tour of a topic's `was=` experiment also ticks the topic. */
 static struct path_step_info describe_tour_step(const struct model *model, uint32_t index,
                                                 enum language language)
 {

@@ -182,43 +182,6 @@ void path_leave_position(struct model *model)
 
 /* --- Where to continue ------------------------------------------------------------------------ */
 
-struct path_latest_work {
-    uint32_t step;
-    uint64_t changed_ms;
-};
-
-static void path_keep_later_work(struct path_latest_work *latest, uint32_t step,
-                                 uint64_t changed_ms)
-{
-    if (changed_ms >= latest->changed_ms)
-        *latest = (struct path_latest_work){step, changed_ms};
-}
-
-/* Progress of 0.14.0 has no last step, so the latest unfinished work stands for it. */
-static uint32_t path_find_latest_work(const struct model *model)
-{
-    const struct home *home = home_of(model);
-    const struct home_drills *drills = home_get_drills(model);
-    struct path_latest_work latest = {.step = PATH_END};
-    struct standing standing;
-    struct saved_design design;
-    if (home->go_on &&
-        progress_standing(model->progress, home->lessons[home->go_on - 1]->id, &standing))
-        path_keep_later_work(&latest, home->go_on - 1, standing.touched_ms);
-
-    for (uint32_t i = 0; i < drills->count; i++) {
-        const struct saved_result work = home_make_drill_work_key(drills->items[i].id);
-        if (drills->is_started[i] && !drills->is_passed[i])
-            path_keep_later_work(&latest, path_make_step(PATH_DRILL, i),
-                                 progress_result_changed(model->progress, &work));
-    }
-
-    if (path_has_brief(model) && !path_has_passed_brief(model) &&
-        progress_design_find(model->progress, PATH_BRIEF_ID, DESIGN_LAST, &design, NULL))
-        path_keep_later_work(&latest, PATH_BRIEF_STEP, design.kept_ms);
-    return latest.step;
-}
-
 uint32_t path_find_resume_step(const struct model *model)
 {
     const struct path_positions *positions = model_state(model, &path_positions_type);
@@ -262,10 +225,9 @@ void path_restore_position(struct model *model)
     path_forget_levels(model);
     const bool is_stored =
         progress_result_find(model->progress, &record, record.words, sizeof record.words);
-    positions->last_step =
-        is_stored ? path_find_named_step(model, record.words) : path_find_latest_work(model);
+    positions->last_step = path_find_named_step(model, record.words);
     positions->has_last_step = positions->last_step != PATH_END;
-    home->has_begun = is_stored || positions->has_last_step || path_has_any_progress(model);
+    home->has_begun = is_stored || path_has_any_progress(model);
 
     if (path_is_meeting_latest(model))
         home->cursor = HOME_MEETING;

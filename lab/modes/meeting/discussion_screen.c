@@ -92,13 +92,6 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
                                     "Discuss this question for three minutes, "
                                     "and write down what you conclude.",
                                     "3분 동안 이야기하고 결론을 적어 보세요."));
-    if (get_shown_discussion(model)->related[language][0]) {
-        char related[2 * ASKED_BYTES];
-        struct text text = TEXT(related);
-        text_printf(&text, "%s: ", retro_say(language, RETRO_RELATED));
-        question_add_styled(&text, get_shown_discussion(model)->related[language]);
-        area.row += 1 + ui_paragraph(canvas, area, 0, STYLE_MUTED, related);
-    }
     area.rows = 1;
     ui_fill_panel(canvas, area, STYLE_SURFACE, true);
     text_field_draw(canvas, area, &model->field);

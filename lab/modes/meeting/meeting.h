@@ -54,7 +54,7 @@ struct agenda {
     char lessons[MEETING_LESSONS][SAVED_LESSON_BYTES];
     char acts[MEETING_LESSONS][ACT_NAME_BYTES]; /* See act_find(). */
     struct planned_answer answers[MEETING_LESSONS][TOPIC_ANSWERS_MAX];
-    bool has_tours; /* Each topic also plays Explore and Why, as all meetings did before 0.11.0. */
+    bool has_tours; /* Each topic also plays Explore and Why. */
     struct discussions discussions;
 };
 
@@ -83,7 +83,6 @@ struct question_record {
 struct lesson_record {
     struct question_record questions[QUESTIONS_MAX];
     uint32_t question_count;
-    char takeaways[PEOPLE_MAX][LINE_BYTES]; /* Only older versions took them for each lesson. */
     struct conclusion conclusions[TOPIC_ANSWERS_MAX][LANGUAGES];
     struct conclusion_numbers numbers[TOPIC_ANSWERS_MAX];
     struct recap recaps[LANGUAGES];

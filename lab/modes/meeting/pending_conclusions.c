@@ -147,7 +147,6 @@ static void record_conclusion(struct model *model, uint32_t position, uint32_t a
         describe_conclusion(&current, explore, entry, language);
         if (!current.column_count)
             return;
-        text_add(&TEXT_CLEARED(current.runner_up), record->conclusions[answer][language].runner_up);
         record->conclusions[answer][language] = current;
     }
     meeting_save_conclusions(model, position, answer, attempt);

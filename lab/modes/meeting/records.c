@@ -8,7 +8,6 @@
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/picture.h"
 #include "lab/course/lesson/annotations.h"
-#include "lab/course/lesson/retired.h"
 #include "lab/course/lesson/run.h"
 #include "lab/course/path/home.h"
 #include "lab/modes/lesson/flow/prose_words.h"
@@ -122,12 +121,6 @@ static void read_page(struct lesson_record *lesson, const struct retro *retro,
             record->answer = page->counts[i];
             record->answered = true;
         }
-    }
-    for (uint32_t i = 0; i < page->sentence_count; i++) {
-        const struct saved_sentence *sentence = &page->sentences[i];
-        if (sentence->person < PEOPLE_MAX && !sentence->question[0] &&
-            !lesson->takeaways[sentence->person][0])
-            text_add(&TEXT(lesson->takeaways[sentence->person]), sentence->words);
     }
 }
 
@@ -251,13 +244,6 @@ const struct question *record_question(const struct model *model,
     return NULL;
 }
 
-const char *const *record_retired(const struct model *model, const struct question_record *record)
-{
-    const struct retired_question *retired =
-        retired_find(record->answer.lesson, record->answer.question);
-    return retired && !record_question(model, record) ? retired->text[model->language] : NULL;
-}
-
 const char *record_text(const struct model *model, const struct question_record *record)
 {
     const struct question *question = record_question(model, record);
@@ -265,8 +251,6 @@ const char *record_text(const struct model *model, const struct question_record 
         return record->wordings[model->language].question;
     if (question)
         return question->words;
-    if (record_retired(model, record))
-        return record_retired(model, record)[0];
     return record->answer.asked[0]
                ? record->answer.asked
                : tr(model->language, "Question from an older version.", "이전 버전의 질문입니다.");
@@ -276,16 +260,13 @@ void record_add_value(struct text *out, const struct model *model,
                       const struct question_record *record, int64_t number)
 {
     const struct question *question = record_question(model, record);
-    const char *const *retired = record_retired(model, record);
+    const struct wording *wording = &record->wordings[model->language];
     char marks[LINE_BYTES] = "";
-    const char *stored = wording_get_choice(&record->wordings[model->language], number);
+    const char *stored = wording_get_choice(wording, number);
     if (stored) {
         text_add(out, stored);
-    } else if (retired && !retired[1]) {
-        word_amount(out, model->language, number,
-                    retired_find(record->answer.lesson, record->answer.question)->unit);
-    } else if (retired && number >= 0 && number < LESSON_CHOICES && retired[1 + number]) {
-        text_add(out, retired[1 + number]);
+    } else if (!question && wording->unit[0]) {
+        word_amount(out, model->language, number, wording->unit);
     } else if (question && question->form == QUESTION_MAP) {
         retro_marks_add(meeting_lesson(model, record->answer.lesson), question, number,
                         &TEXT(marks));

@@ -26,8 +26,6 @@ void record_append_steps_link(struct text *out, const struct study_question *que
 const struct question *record_question(const struct model *model,
                                        const struct question_record *record);
 const char *record_text(const struct model *model, const struct question_record *record);
-/* Returns the wording and the choices of a question that the lesson has dropped, or NULL. */
-const char *const *record_retired(const struct model *model, const struct question_record *record);
 /* Appends a guess or the answer: "40,000 orders", the text of a choice, or "lb,cache". */
 void record_add_value(struct text *out, const struct model *model,
                       const struct question_record *record, int64_t number);

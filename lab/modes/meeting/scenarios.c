@@ -7,38 +7,6 @@
 
 #define UNNAMED_ACT "1" /* Only the first act can lack a heading. */
 
-/* Links and meetings of 0.7.0 name no act. These are the acts that it played. */
-static const struct {
-    const char *lesson, *act;
-} legacy_acts[] = {{"01-plug", "plug"},
-                   {"02-save-point", "1"},
-                   {"03-log", "1"},
-                   {"04-copy", "line"},
-                   {"05-referees", "down"},
-                   {"06-slots", "left"},
-                   {"07-handshake", "ports"},
-                   {"08-keep-alive", "race"},
-                   {"09-connections", "talk"},
-                   {"10-taxi", "late"},
-                   {"11-second-server", "half"},
-                   {"12-spof", "parts"},
-                   {"13-queue", "hope"},
-                   {"14-alarm", "last"},
-                   {"15-cache-dies", "restart"},
-                   {"16-ten-connections", "column"},
-                   {"17-commit", "replica"},
-                   {"18-retry-storm", "spike"},
-                   {"19-coupons", "stock"},
-                   {"20-redis-lock", "lease"},
-                   {"21-idempotency", "retry"},
-                   {"22-stale-cache", "evict"},
-                   {"23-outbox", "buffer"},
-                   {"24-n-plus-one", "lazy"}};
-
-/* This act had no heading in 0.8.0, and still asks the same question. */
-#define NAMED_LATER_LESSON "02-save-point"
-#define NAMED_LATER_ACT    "rule"
-
 static uint32_t find_act_by_name(const struct lesson *lesson, const char *name)
 {
     for (uint32_t act = 0; name && act < lesson->text[LANGUAGE_EN].part_count[STEP_PREDICT];
@@ -56,22 +24,9 @@ uint32_t act_default(const struct lesson *lesson)
     return act == NO_ACT ? 0 : act;
 }
 
-/* Returns the act that a link from any version refers to, or NO_ACT if it no longer exists. */
-static uint32_t find_linked_act(const struct lesson *lesson, const char *name)
-{
-    for (size_t i = 0; !name[0] && i < sizeof legacy_acts / sizeof *legacy_acts; i++)
-        if (strcmp(legacy_acts[i].lesson, lesson->id) == 0)
-            name = legacy_acts[i].act;
-    uint32_t act = name[0] ? find_act_by_name(lesson, name) : act_default(lesson);
-    if (act == NO_ACT && strcmp(name, UNNAMED_ACT) == 0 &&
-        strcmp(lesson->id, NAMED_LATER_LESSON) == 0)
-        return find_act_by_name(lesson, NAMED_LATER_ACT);
-    return act;
-}
-
 uint32_t act_find(const struct lesson *lesson, const char *name)
 {
-    uint32_t act = find_linked_act(lesson, name);
+    uint32_t act = find_act_by_name(lesson, name);
     return act == NO_ACT ? act_default(lesson) : act;
 }
 
@@ -86,7 +41,7 @@ const char *act_name(const struct lesson *lesson, uint32_t act)
 
 bool act_is_retired(const struct lesson *lesson, const char *name)
 {
-    return find_linked_act(lesson, name) == NO_ACT;
+    return name[0] && find_act_by_name(lesson, name) == NO_ACT;
 }
 
 const struct question *act_first_question(const struct lesson_text *text, uint32_t act)

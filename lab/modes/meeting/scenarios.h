@@ -8,8 +8,7 @@
 
 /* Returns the act that the lesson proposes with `meeting:`, or else its first one. */
 uint32_t act_default(const struct lesson *lesson);
-/* Returns the act with this name. An empty name selects the act that version 0.7.0 played. A
- * name that the lesson no longer has selects the default act. */
+/* Returns the act with this name, or else the default act. */
 uint32_t act_find(const struct lesson *lesson, const char *name);
 /* Returns a name for act_find(), which is empty if the lesson has only one act. */
 const char *act_name(const struct lesson *lesson, uint32_t act);

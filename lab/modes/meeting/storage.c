@@ -23,7 +23,6 @@ static uint64_t wall_ms(const struct model *model)
     return model->wall_ms ? model->wall_ms() : 0;
 }
 
-/* The act is a record of its own, so that older versions can still read the agenda. */
 static struct saved_result act_key(const struct meeting *meeting, uint32_t position)
 {
     struct saved_result key = {
@@ -72,7 +71,6 @@ static void save_details(struct model *model, const struct agenda *agenda, uint6
     discussions_store(model->progress, meeting_ms, &agenda->discussions, now_ms);
 }
 
-/* A meeting or a plan of an older version has no format, and keeps its tours. */
 static void load_details(struct model *model, struct agenda *agenda, uint64_t meeting_ms)
 {
     struct saved_result key = make_format_key(meeting_ms);
@@ -254,7 +252,7 @@ void meeting_save_takeaway(struct model *model, uint32_t person)
 
 bool store_note(struct model *model, const char *text)
 {
-    struct saved_note saved = {.meeting_ms = meeting_of(model)->started_ms, .kind = NOTE_FIGURE};
+    struct saved_note saved = {.meeting_ms = meeting_of(model)->started_ms};
     if (meeting_is_on(model))
         text_add(&TEXT(saved.lesson), flow_of(model)->lesson->id);
     text_add(&TEXT(saved.words), text);
@@ -348,7 +346,7 @@ static bool load_meeting(struct model *model, uint64_t started_ms)
     return true;
 }
 
-/* A meeting of an older version has no stage, and resumes in its lesson. */
+/* A topic without a stored stage resumes in its lesson. */
 static void load_stage(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);

@@ -110,9 +110,8 @@ static void add_answer(struct text *out, const struct model *model,
                        const struct question_record *record, int64_t number)
 {
     const struct question *question = record_question(model, record);
-    const char *const *retired = record_retired(model, record);
     if (wording_get_choice(&record->wordings[model->language], number) ||
-        (question ? question->form == QUESTION_CHOICE : retired && retired[1]))
+        (question && question->form == QUESTION_CHOICE))
         text_printf(out, "(%" PRIu64 ") ", (uint64_t)number + 1);
     record_add_value(out, model, record, number);
 }
@@ -131,8 +130,7 @@ static void add_question(struct text *out, const struct model *model,
     uint32_t correct_mask = record_correct_mask(model, record);
     text_printf(out, "%s\n", record_text(model, record));
     retro_choices_add(out, meeting_lesson(model, record->answer.lesson),
-                      record_question(model, record), record_retired(model, record),
-                      &record->wordings[model->language]);
+                      record_question(model, record), &record->wordings[model->language]);
     if (record->answered) {
         text_add(out, tr(model->language, "Result: ", "결과: "));
         add_answer(out, model, record, record->answer.number);
@@ -152,18 +150,18 @@ static void add_question(struct text *out, const struct model *model,
     }
 }
 
-static void append_takeaways(struct text *out, const struct model *model, const char *prompt,
-                             const char takeaways[PEOPLE_MAX][LINE_BYTES])
+static void append_takeaways(struct text *out, const struct model *model)
 {
-    const struct agenda *agenda = &meeting_of(model)->agenda;
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = &meeting->agenda;
     for (uint32_t person = 0, written_count = 0; person < agenda->people; person++) {
-        if (!takeaways[person][0])
+        if (!meeting->takeaways[person][0])
             continue;
         if (written_count++ == 0) {
             text_add_char(out, '\n');
-            add_labeled(out, model, RETRO_SENTENCES, prompt);
+            add_labeled(out, model, RETRO_SENTENCES, recap_closing_prompt(model->language));
         }
-        text_printf(out, "> %s: %s\n", agenda_name(agenda, person), takeaways[person]);
+        text_printf(out, "> %s: %s\n", agenda_name(agenda, person), meeting->takeaways[person]);
     }
 }
 
@@ -253,7 +251,6 @@ static void copy_everything(struct model *model)
                         record->comparisons[k].heading[model->language],
                         record->comparisons[k].link);
         add_labeled(&text, model, RETRO_NEXT, recap->parts[RECAP_NEXT]);
-        append_takeaways(&text, model, recap->parts[RECAP_PROMPT], record->takeaways);
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
         const struct discussion *discussion = &agenda->discussions.items[i];
@@ -265,26 +262,14 @@ static void copy_everything(struct model *model)
         add_labeled(&text, model, RETRO_DISCUSSION,
                     discussion->outcome[0] ? discussion->outcome
                                            : retro_say(model->language, RETRO_NO_OUTCOME));
-        add_labeled(&text, model, RETRO_RELATED, discussion->related[model->language]);
     }
-    append_takeaways(&text, model, recap_closing_prompt(model->language), meeting->takeaways);
+    append_takeaways(&text, model);
     ui_unstyled(plain, sizeof plain, styled);
     host_copy(plain);
     model_tell(model, "%s", share_text_copied_message(model));
 }
 
 /* --- Replay: Watch and Why again with the group's guesses. Nothing is stored. ----------------- */
-
-/* A meeting from an older version names no act, but its questions identify the act that was
- * played. */
-static void on_replay_join(struct model *model)
-{
-    const struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
-    meeting_join(model);
-    for (uint32_t i = 0; i < lesson->question_count; i++)
-        if (record_question(model, &lesson->questions[i]))
-            flow_of(model)->act = record_question(model, &lesson->questions[i])->part;
-}
 
 static void replay_guesses(struct model *model)
 {
@@ -316,7 +301,7 @@ static void replay_header(const struct model *model, struct page_header *header)
     header->note = tr(model->language, "replay", "다시 보기");
 }
 
-static const struct flow_group replay_group = {.joined = on_replay_join,
+static const struct flow_group replay_group = {.joined = meeting_join,
                                                .enter_topic_step = live_topic_enter_step,
                                                .guess_screen = &group_guess_screen,
                                                .after_why = replay_ended,

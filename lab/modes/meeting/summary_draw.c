@@ -313,7 +313,7 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
                                      &record->questions[i]);
     }
     row += draw_closing_notes(model, canvas, row, index);
-    return row - top + draw_takeaways(model, canvas, row, record->takeaways);
+    return row - top;
 }
 
 static int draw_belief_verdicts(const struct model *model, struct canvas *canvas, struct rect area)
@@ -347,8 +347,6 @@ static int draw_discussion(const struct model *model, struct canvas *canvas, int
         top + 1 + draw_asked_question(canvas, top + 1, discussion->question, discussion->askers);
     if (discussion->outcome[0])
         row += add_text(canvas, area, row, 0, STYLE_TEXT, discussion->outcome);
-    row +=
-        draw_labeled_note(model, canvas, row, RETRO_RELATED, discussion->related[model->language]);
     return row - top;
 }
 

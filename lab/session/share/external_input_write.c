@@ -171,11 +171,11 @@ static void input_write(struct speeches *writer, const struct input_source *sour
                         const struct input_log_input *entry)
 {
     static const char *const kinds[] = {
-        [EXTERNAL_APP_EXPOSE_PORT] = "serves",     [EXTERNAL_APP_DATE] = "date",
-        [EXTERNAL_APP_CONNECT] = "opens",          [EXTERNAL_APP_RESUME_READING] = "reads",
-        [EXTERNAL_APP_LEGACY_PIPELINE] = "writes", [EXTERNAL_APP_STOP_READING] = "rests",
-        [EXTERNAL_APP_CLOSE] = "closes",           [EXTERNAL_APP_CLOSE_NOW] = "leaves",
-        [EXTERNAL_APP_KEEPALIVE] = "probes",       [EXTERNAL_APP_PIPELINE] = "pipes"};
+        [EXTERNAL_APP_EXPOSE_PORT] = "serves", [EXTERNAL_APP_DATE] = "date",
+        [EXTERNAL_APP_CONNECT] = "opens",      [EXTERNAL_APP_RESUME_READING] = "reads",
+        [EXTERNAL_APP_STOP_READING] = "rests", [EXTERNAL_APP_CLOSE] = "closes",
+        [EXTERNAL_APP_CLOSE_NOW] = "leaves",   [EXTERNAL_APP_KEEPALIVE] = "probes",
+        [EXTERNAL_APP_PIPELINE] = "pipes"};
     const struct external_app_input *input = &entry->input;
     struct command command = {.count = 0};
     append_plain_word(&command, "heard");

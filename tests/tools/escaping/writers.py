@@ -91,7 +91,7 @@ class Writers(RoundTrip):
         (self.folder / name).write_text(source)
 
     def import_progress(self, records: list[str]) -> None:
-        self.run_outage("progress", "import", "-", stdin="outage-progress 4\n" + "".join(f"{record} changed={TIME}\n" for record in records))
+        self.run_outage("progress", "import", "-", stdin="outage-progress 5\n" + "".join(f"{record} changed={TIME}\n" for record in records))
 
     def import_meeting(self, records: list[str]) -> None:
         self.import_progress([f"meeting started={TIME} ended={TIME}", *records])
@@ -114,9 +114,9 @@ class Writers(RoundTrip):
                 who = f"person={person} name={quote_string(name)}"
                 records.append(f"guess {key} question=\"{question}\" round=1 {who} words={quote_string(text(max_bytes=30) if order else '')} "
                                f"number={person % 2} seed=1")
-                records.append(f"sentence {key} question=\"{question}\" {who} words={quote_string(text())}")
-            records.append(f"note meeting={TIME} lesson={quote_string(lesson)} kind=1 words={quote_string(text())} taken={TIME}")
-            results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "prompt", "observed", "next")}
+                records.append(f"sentence {key} question=\"whole-meeting\" {who} words={quote_string(text() if order == 2 else '')}")
+            records.append(f"note meeting={TIME} lesson={quote_string(lesson)} kind=0 words={quote_string(text())} taken={TIME}")
+            results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "observed", "next")}
             results |= {("comparison", "1/heading/en"): text(), ("comparison", "1/table/en"): text() + "\n",
                         ("comparison", "1/link/en"): text() + "."}
             results["recap", "chosen/en"] = text("`\n")

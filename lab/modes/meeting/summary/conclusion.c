@@ -23,12 +23,11 @@ static const struct conclusion_field {
     {"entry", offsetof(struct conclusion, entry_question), CONCLUSION_LINE_BYTES},
     {"steps", offsetof(struct conclusion, steps_address), CONCLUSION_LINE_BYTES},
     {"warning", offsetof(struct conclusion, warning), CONCLUSION_LINE_BYTES},
-    {"fix", offsetof(struct conclusion, fix), CONCLUSION_LINE_BYTES},
-    {"runner-up", offsetof(struct conclusion, runner_up), CONCLUSION_LINE_BYTES},
+    {"fix", offsetof(struct conclusion, fix), CONCLUSION_FIX_BYTES},
     {"sentence", offsetof(struct conclusion, sentence), CONCLUSION_LINE_BYTES},
     {0}};
 
-/* The first answer has no suffix, because older versions store and read only that one. */
+/* The first answer has no suffix. */
 static struct saved_result add_answer_suffix(struct saved_result key, uint32_t answer)
 {
     struct text name = {key.name, sizeof key.name, strlen(key.name), false};

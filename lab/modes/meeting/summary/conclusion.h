@@ -12,6 +12,7 @@
 
 #define PLANNED_ENTRY_BYTES       32
 #define CONCLUSION_LINE_BYTES     1024
+#define CONCLUSION_FIX_BYTES      2048
 #define ASKERS_BYTES              128
 #define CONCLUSION_SETTINGS_BYTES 16384
 #define NO_TABLE_NAME                                                                              \
@@ -39,16 +40,15 @@ enum conclusion_part {
 struct conclusion {
     char parts[CONCLUSION_PARTS][CONCLUSION_BYTES];
     int column_count; /* 0 if the topic has no table. */
-    /* These two may be empty, and are missing in the meetings of 0.11.0 and earlier. */
+    /* These two may be empty. */
     char definition[CONCLUSION_LINE_BYTES];
     char settings[CONCLUSION_SETTINGS_BYTES]; /* Only conclusion_settings.c reads its format. */
 
     /* The FAQ entry's texts, with their figures filled in. They are empty for content without
-     * entries, and in the meetings of 0.12.0 and earlier. */
+     * entries. */
     char entry_question[CONCLUSION_LINE_BYTES];
     char sentence[CONCLUSION_LINE_BYTES];
-    char fix[CONCLUSION_LINE_BYTES];
-    char runner_up[CONCLUSION_LINE_BYTES]; /* Only 0.13.0 added a second entry's texts. */
+    char fix[CONCLUSION_FIX_BYTES];
 
     char warning[CONCLUSION_LINE_BYTES]; /* The table's warning, with which its answer ends. */
     char steps_address[CONCLUSION_LINE_BYTES]; /* The `#...` that opens `settings`, or "". */
@@ -72,14 +72,14 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
 void conclusion_store_numbers(struct progress *progress, const struct saved_attempt *attempt,
                               uint32_t answer, const struct conclusion_numbers *numbers,
                               uint64_t now_ms);
-/* Empties `numbers` if the group typed none, or if an older version stored the meeting. */
+/* Empties `numbers` if the group typed none. */
 void conclusion_load_numbers(struct progress *progress, const struct saved_attempt *attempt,
                              uint32_t answer, struct conclusion_numbers *numbers);
 /* Stores how many conclusions the topic has once its tables are complete, so that a missing one is
  * noticed after a restart. */
 void conclusion_store_due_count(struct progress *progress, const struct saved_attempt *attempt,
                                 uint32_t count, uint64_t now_ms);
-/* Returns 0 if the group has not reached the topic's answers, or if an older version stored it. */
+/* Returns 0 if the group has not reached the topic's answers. */
 uint32_t conclusion_load_due_count(struct progress *progress, const struct saved_attempt *attempt);
 /* A `meeting_ms` of 0 means the next meeting. */
 void planned_answer_store(struct progress *progress, uint64_t meeting_ms, const char *lesson,

@@ -5,8 +5,6 @@
 
 #include "lab/course/beliefs/beliefs.h"
 
-static const char *const related_part_names[LANGUAGES] = {"related/en", "related/ko"};
-
 static struct saved_result make_discussion_key(uint64_t meeting_ms, uint32_t index,
                                                const char *part)
 {
@@ -30,10 +28,6 @@ void discussions_store(struct progress *progress, uint64_t meeting_ms,
                                exists ? item->askers : "", now_ms);
         progress_result_update(progress, make_discussion_key(meeting_ms, i, "content"),
                                exists && item->is_beliefs ? BELIEFS_NAME : "", now_ms);
-        for (int k = 0; k < LANGUAGES; k++)
-            progress_result_update(progress,
-                                   make_discussion_key(meeting_ms, i, related_part_names[k]),
-                                   exists ? item->related[k] : "", now_ms);
     }
 }
 
@@ -49,10 +43,6 @@ void discussions_load(struct progress *progress, uint64_t meeting_ms,
         progress_result_find(progress, &outcome, item->outcome, sizeof item->outcome);
         struct saved_result key = make_discussion_key(meeting_ms, i, "askers");
         progress_result_find(progress, &key, item->askers, sizeof item->askers);
-        for (int k = 0; k < LANGUAGES; k++) {
-            key = make_discussion_key(meeting_ms, i, related_part_names[k]);
-            progress_result_find(progress, &key, item->related[k], sizeof item->related[k]);
-        }
         key = make_discussion_key(meeting_ms, i, "content");
         progress_result_find(progress, &key, key.words, sizeof key.words);
         item->is_beliefs = strcmp(key.words, BELIEFS_NAME) == 0;

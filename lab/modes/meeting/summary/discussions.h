@@ -11,7 +11,6 @@ struct discussions {
         char question[ASKED_BYTES];
         char outcome[ASKED_BYTES]; /* Empty until the group writes one. */
         char askers[ASKERS_BYTES];
-        char related[LANGUAGES][ASKED_BYTES]; /* Only 0.13.0 and earlier named a question. */
         bool is_beliefs; /* The group goes through the common beliefs instead. */
     } items[DISCUSSIONS_MAX];
     uint32_t count;

@@ -154,9 +154,6 @@ static void write_discussions(const struct retro *retro, const struct discussion
         retro_write_block(
             retro->file, "",
             item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
-        retro_write_labeled(retro, RETRO_RELATED, item->related[retro->language]);
-        if (item->related[retro->language][0])
-            putc('\n', retro->file);
     }
 }
 

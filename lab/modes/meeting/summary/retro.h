@@ -79,8 +79,7 @@ uint32_t retro_lesson_count_answers(const struct retro_lesson *page);
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page);
 /* Writes the steps that no link opens. They can be longer than all the notes, so they come last. */
 void retro_settings_write(const struct retro *retro, const struct retro_lesson *page);
-/* Returns whether a takeaway is about the whole meeting. Older versions took one for each lesson.
- */
+/* Returns whether a takeaway is about the whole meeting. */
 bool retro_is_closing_takeaway(const struct saved_sentence *sentence);
 void retro_takeaway_write(const struct retro *retro, const struct saved_sentence *sentence);
 void retro_replay_write(const struct retro *retro, const struct retro_lesson *page);
@@ -92,7 +91,7 @@ void retro_notes_write(const struct retro *retro, const struct saved_note *notes
 uint32_t retro_lesson_questions(const struct retro *retro, const struct retro_lesson *page,
                                 const char *names[PAGE_COUNTS]);
 
-/* Reads what any version has stored of a question's text. Its scenario is empty where the recap's
+/* Reads what is stored of a question's text. Its scenario is empty where the recap's
  * applies. */
 void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *page,
                           const char *name, struct wording *wording);
@@ -100,11 +99,9 @@ void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *
 void retro_lesson_recap(const struct retro *retro, const struct retro_lesson *page,
                         struct recap *recap);
 /* Appends the choices or components as a numbered list, one on each line.  `question` is NULL if
- * the lesson no longer has it, and `retired` is then its text from retired.h, or NULL.
- * The choices in `wording` take precedence over both. */
+ * the lesson no longer has it. The choices in `wording` take precedence. */
 void retro_choices_add(struct text *to, const struct lesson *lesson,
-                       const struct question *question, const char *const *retired,
-                       const struct wording *wording);
+                       const struct question *question, const struct wording *wording);
 
 /* "db, lb": what is marked, in a world of the lesson; false: it cannot be built any more. */
 bool retro_marks_add(const struct lesson *lesson, const struct question *question, int64_t bits,

@@ -15,19 +15,9 @@ void retro_heading(const struct retro *retro, enum retro_word word)
     fprintf(retro->file, "### %s\n\n", retro_say(retro->language, word));
 }
 
-static uint32_t count_notes_of_kind(const struct retro_lesson *page, enum note_kind kind)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < page->note_count; i++)
-        count += page->notes[i].kind == kind;
-    return count;
-}
-
 void retro_notes_write(const struct retro *retro, const struct saved_note *notes, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        if (notes[i].kind != NOTE_FIGURE)
-            continue;
         fputs("- ", retro->file);
         markdown_write(retro->file, notes[i].words, MARKDOWN_BLOCK);
         putc('\n', retro->file);
@@ -37,7 +27,7 @@ void retro_notes_write(const struct retro *retro, const struct saved_note *notes
 
 static void write_figure_notes(const struct retro *retro, const struct retro_lesson *page)
 {
-    if (!count_notes_of_kind(page, NOTE_FIGURE))
+    if (!page->note_count)
         return;
     retro_heading(retro, RETRO_FIGURES);
     retro_notes_write(retro, page->notes, page->note_count);
@@ -57,22 +47,6 @@ static void write_comparisons(const struct retro *retro, const struct retro_less
             retro_write_block(retro->file, "", comparison.link, MARKDOWN_URL);
         else
             retro_write_fence(retro->file, "sh", comparison.link);
-    }
-}
-
-/* Older versions let a group note the commands that it wanted to try at work. */
-static void write_work_notes(const struct retro *retro, const struct retro_lesson *page)
-{
-    char lines[PAGE_NOTES * 64];
-    struct text text = TEXT_CLEARED(lines);
-    for (uint32_t i = 0; i < page->note_count; i++) {
-        if (page->notes[i].kind != NOTE_WORK)
-            continue;
-        text_printf(&text, "%s\n", page->notes[i].words);
-    }
-    if (text.used) {
-        retro_heading(retro, RETRO_WORK);
-        retro_write_fence(retro->file, "sh", lines);
     }
 }
 
@@ -103,7 +77,7 @@ void retro_replay_write(const struct retro *retro, const struct retro_lesson *pa
 {
     char buffer[4096];
     bool has_file = page->has_run && retro->path;
-    if (!has_file && !count_notes_of_kind(page, NOTE_FILE) && !page->lesson)
+    if (!has_file && !page->lesson)
         return;
     fprintf(retro->file, "- %s: ", retro_say(retro->language, RETRO_REPLAY));
     if (lesson_is_topic(page->lesson)) {
@@ -111,13 +85,9 @@ void retro_replay_write(const struct retro *retro, const struct retro_lesson *pa
     } else if (has_file) {
         retro_run_name(retro, &page->attempt, false, buffer, sizeof buffer);
         retro_write_command(retro->file, buffer, "");
-    } else if (retro->site && page->lesson) {
+    } else if (retro->site) {
         text_printf(&TEXT(buffer), "#%s", page->lesson->id);
         retro_write_link(retro, buffer);
-    } else if (count_notes_of_kind(page, NOTE_FILE)) {
-        for (uint32_t i = 0; i < page->note_count; i++)
-            if (page->notes[i].kind == NOTE_FILE)
-                retro_write_command(retro->file, page->notes[i].words, "");
     } else {
         text_printf(&TEXT(buffer), " # seed %" PRIu64, page->attempt.seed);
         retro_write_command(retro->file, page->lesson->id, buffer);
@@ -129,5 +99,4 @@ void retro_appendix_write(const struct retro *retro, const struct retro_lesson *
     write_run_chart(retro, page);
     write_comparisons(retro, page);
     write_figure_notes(retro, page);
-    write_work_notes(retro, page);
 }

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "lab/base/words/markdown.h"
-#include "lab/course/lesson/retired.h"
 #include "lab/modes/meeting/summary/comparisons.h"
 #include "lab/modes/meeting/summary/study_notes.h"
 #include "lab/base/words/words.h"
@@ -89,16 +88,6 @@ uint32_t retro_lesson_questions(const struct retro *retro, const struct retro_le
     return count;
 }
 
-/* A resumed meeting that asks a successor overwrites the recap, so only a sole result is sure to
- * be the recap's subject. */
-static bool has_own_recap(const struct retro *retro, const struct retro_lesson *page,
-                          const char *name)
-{
-    struct recap recap;
-    return page->counted_count == 1 && find_counted(page, name) &&
-           recap_load(retro->progress, &page->attempt, retro->language, &recap);
-}
-
 void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *page,
                           const char *name, struct wording *wording)
 {
@@ -108,9 +97,6 @@ void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *
     const struct saved_counted *counted = find_counted(page, name);
     if (counted && wording_has_changed(page->lesson, counted))
         text_add(&TEXT(wording->question), counted->asked);
-    if (!has_own_recap(retro, page, name))
-        text_add(&TEXT(wording->scenario),
-                 retired_find_scenario(page->attempt.lesson, name, retro->language));
 }
 
 void retro_lesson_recap(const struct retro *retro, const struct retro_lesson *page,
@@ -141,7 +127,6 @@ struct asked {
     const char *name;
     const struct question *question;     /* NULL: the lesson does not ask it any more */
     const struct saved_counted *counted; /* NULL: not counted */
-    const char *const *retired; /* The text of a retired question and its choices, or NULL. */
     const struct wording *wording;
     bool choice, map;
     const char *unit;
@@ -151,10 +136,8 @@ static void answer_value_add(struct text *to, const struct asked *asked, int64_t
 {
     if (asked->choice) {
         const char *choice = wording_get_choice(asked->wording, number);
-        if (!choice && number >= 0 && number < LESSON_CHOICES)
-            choice = asked->question  ? asked->question->choices[number]
-                     : asked->retired ? asked->retired[1 + number]
-                                      : NULL;
+        if (!choice && asked->question && number >= 0 && number < LESSON_CHOICES)
+            choice = asked->question->choices[number];
         text_printf(to, "(%" PRIu64 ")%s%s", (uint64_t)number + 1, choice ? " " : "",
                     choice ? choice : "");
         return;
@@ -305,13 +288,8 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
     const char *words = asked.question  ? asked.question->words
                         : asked.counted ? asked.counted->asked
                                         : name;
-    const struct retired_question *retired = retired_find(page->attempt.lesson, name);
-    if (retired && !asked.question) {
-        asked.retired = retired->text[retro->language];
-        asked.choice = asked.retired[1] != NULL;
-        asked.unit = retired->unit;
-        words = asked.retired[0];
-    }
+    if (!asked.question && wording->unit[0])
+        asked.unit = wording->unit;
     if (wording->question[0])
         words = wording->question;
     if (wording_get_choice(wording, 0))
@@ -355,23 +333,6 @@ void retro_takeaway_write(const struct retro *retro, const struct saved_sentence
     fputs("- ", retro->file);
     markdown_write(retro->file, item, MARKDOWN_BLOCK);
     putc('\n', retro->file);
-}
-
-static void put_sentences(const struct retro *retro, const struct retro_lesson *page,
-                          const char *prompt)
-{
-    uint32_t written = 0;
-    for (uint32_t i = 0; i < page->sentence_count; i++) {
-        const struct saved_sentence *sentence = &page->sentences[i];
-        if (!sentence->words[0] || retro_is_closing_takeaway(sentence))
-            continue;
-        if (written++ == 0)
-            retro_heading(retro, RETRO_SENTENCES);
-        if (written == 1 && prompt[0])
-            retro_write_block(retro->file, "> ", prompt, MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
-        retro_takeaway_write(retro, sentence);
-    }
-    fputs(written ? "\n" : "", retro->file);
 }
 
 uint32_t retro_lesson_count_answers(const struct retro_lesson *page)
@@ -423,6 +384,5 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
         retro_replay_write(retro, page);
         putc('\n', retro->file);
     }
-    put_sentences(retro, page, recap.parts[RECAP_PROMPT]);
     retro_appendix_write(retro, page);
 }

@@ -22,8 +22,7 @@ static struct session *open_marks(const struct lesson *lesson, const struct ques
 }
 
 void retro_choices_add(struct text *to, const struct lesson *lesson,
-                       const struct question *question, const char *const *retired,
-                       const struct wording *wording)
+                       const struct question *question, const struct wording *wording)
 {
     const char *names[LESSON_MARKS];
     unsigned count = 0;
@@ -33,8 +32,6 @@ void retro_choices_add(struct text *to, const struct lesson *lesson,
         names[count] = wording_get_choice(wording, count);
         if (!names[count] && question)
             names[count] = question->choices[count];
-        else if (!names[count] && retired)
-            names[count] = retired[1 + count];
         if (!names[count])
             break;
     }

@@ -41,7 +41,6 @@ int study_notes_list(struct study_note notes[STUDY_NOTES_MAX],
         study_notes_add(notes, &count, RETRO_OWN_NUMBERS, table_answer);
     else
         study_notes_add(notes, &count, RETRO_WARNING, conclusion->warning);
-    study_notes_add(notes, &count, RETRO_ALSO, conclusion->runner_up);
     return count;
 }
 

@@ -6,7 +6,7 @@
 #include "lab/modes/meeting/summary/conclusion.h"
 #include "lab/modes/meeting/summary/retro.h"
 
-#define STUDY_NOTES_MAX 5
+#define STUDY_NOTES_MAX 4
 
 struct study_question {
     const struct planned_answer *asked;

@@ -103,7 +103,7 @@ static void a_nul_byte_is_rejected_in_every_kind_of_file(void **state)
         {"lessons/01-*", "/world.lab", "check copy"},
         {"on-call/01-*", "/ko.md", "check copy"},
         {"briefs/chat-50000", "/world.lab", "check copy"},
-        {"tests/released/sealed-0.10.0.txt", "", "open copy"},
+        {"tests/released/sealed-0.15.0.txt", "", "open copy"},
         {"tests/released/progress-4.txt", "", "progress import copy"},
         {"$T/empty", "", "merge copy"}};
     (void)state;

@@ -26,7 +26,7 @@ static void write_file(const struct where *place, const char *name, const char *
 }
 
 static const char meeting[] =
-    "outage-progress 4\n"
+    "outage-progress 5\n"
     "attempt lesson=\"01-plug\" started=2026-02-03T12:01:00.000Z step=4 seed=7"
     " meeting=2026-02-03T12:00:00.000Z lines=\"\" changed=2026-02-03T12:01:00.000Z\n"
     "guess lesson=\"01-plug\" started=2026-02-03T12:01:00.000Z question=\"kept\" round=1 person=0"
@@ -42,7 +42,7 @@ static void progress_goes_from_one_machine_to_another(void **state)
     struct where from = place_make(), to = place_make();
     write_file(&from, "mine.txt", meeting);
     assert_int_equal(say(&from, "progress export"), 0);
-    assert_string_equal(output, "outage-progress 4\n");
+    assert_string_equal(output, "outage-progress 5\n");
     assert_int_equal(place_files(&from, "progress.db", false), 0); /* looking makes nothing */
     assert_int_equal(say(&from, "progress import mine.txt"), 0);
     assert_says("Imported 4 new records");

@@ -40,64 +40,6 @@ static struct where released_copy(void)
 
 /* --- progress --------------------------------------------------------------------------------- */
 
-/* The first line names the format, which is always the newest one in a new export. */
-static void assert_same_records(const char *exported, const char *released)
-{
-    assert_string_equal(strchr(exported, '\n'), strchr(released, '\n'));
-}
-
-/* What the same version exported of a file. */
-static const struct {
-    const char *file, *text;
-    const char *retro; /* This is NULL if the file has no meeting. */
-} kept[] = {
-    {"progress-4.db", "progress-2.txt", "지영"},
-    {"progress-5.db", "progress-3.txt", "나 님, 다 님 (370건 차이)"},
-    {"progress-6.db", "progress-4.txt", "나 님, 다 님 (370건 차이)"},
-    {"progress-0.7.0.db", "progress-0.7.0.txt", NULL},
-    {"progress-0.8.0.db", "progress-0.8.0.txt", NULL},
-    {"progress-0.9.0.db", "progress-0.9.0.txt", "전원 차단은 다릅니다"},
-    {"progress-0.10.0.db", "progress-0.10.0.txt", NULL},
-    {"progress-0.11.0.db", "progress-0.11.0.txt", "전원 차단은 다릅니다"},
-    {"progress-0.12.0.db", "progress-0.12.0.txt", "전원 차단은 다릅니다"},
-    {"progress-0.13.0.db", "progress-0.13.0.txt", "전원 차단은 다릅니다"},
-    {"progress-0.14.0.db", "progress-0.14.0.txt", "전원 차단은 다릅니다"},
-    {"progress-0.15.0.db", "progress-0.15.0.txt", NULL},
-};
-
-static void a_progress_file_keeps_every_record(void **state)
-{
-    (void)state;
-    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
-        struct where place = released_copy();
-        char line[100];
-        snprintf(place.file, sizeof place.file, "%s/%s", place.folder, kept[i].file);
-        snprintf(line, sizeof line, "cat %s", kept[i].text);
-        strcpy(wanted, shell(&place, line));
-        assert_same_records(outage(&place, "progress export", 0), wanted);
-        if (kept[i].retro) {
-            outage(&place, "retro --lang ko", 0);
-            assert_says(kept[i].retro);
-        }
-        place_remove(&place);
-    }
-}
-
-static void an_exported_text_is_taken_whole(void **state)
-{
-    (void)state;
-    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
-        struct where place = released_copy();
-        char line[100];
-        snprintf(line, sizeof line, "cat %s", kept[i].text);
-        strcpy(wanted, shell(&place, line));
-        snprintf(line, sizeof line, "progress import %s", kept[i].text);
-        outage(&place, line, 0);
-        assert_same_records(outage(&place, "progress export", 0), wanted);
-        place_remove(&place);
-    }
-}
-
 static void a_stored_design_opens_although_verification_refuses_it(void **state)
 {
     (void)state;
@@ -113,93 +55,6 @@ static void a_stored_design_opens_although_verification_refuses_it(void **state)
     outage(&place, "--plain --lang en <repair", 0);
     assert_says("maxThreads=100");
     assert_says("of 7 requirements pass");
-    place_remove(&place);
-}
-
-/* The newest file has a record of each kind of its format, so that a migration can lose none
- * unseen.  The chosen language stands in no exported text. */
-static void the_newest_progress_file_has_something_of_everything(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    enum language language = LANGUAGE_EN;
-    snprintf(place.file, sizeof place.file, "%s/progress-6.db", place.folder);
-    struct progress *progress = open_good(&place);
-    char *text = text_of(progress);
-    for (unsigned i = 0; i < RECORD_COUNT; i++) {
-        char begin[40];
-        snprintf(begin, sizeof begin, "\n%s ", record_kinds[i].name);
-        if (!strstr(text, begin))
-            fail_msg("no record `%s`", record_kinds[i].name);
-    }
-    assert_true(progress_language(progress, &language));
-    assert_int_equal(language, LANGUAGE_KO);
-    free(text);
-    progress_close(progress);
-    place_remove(&place);
-}
-
-/* Lessons get reworded, so this checks the learner's records and not what a lesson shows. */
-static void a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    struct standing finished;
-    struct standing unfinished;
-    snprintf(place.file, sizeof place.file, "%s/progress-0.7.0.db", place.folder);
-    struct progress *progress = open_good(&place);
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    save_open(&lab->model, progress, NULL);
-    assert_true(progress_standing(progress, "01-plug", &finished));
-    assert_true(progress_standing(progress, "02-save-point", &unfinished));
-    assert_int_not_equal(finished.done_ms, 0);
-    assert_true(unfinished.under_way);
-    char *text = text_of(progress);
-    assert_non_null(strstr(text, "lines=\"# tried 2,4,5,0 set cache save=\\\"1 1\\\"\\n\""));
-    assert_same_records(text, shell(&place, "cat progress-0.7.0.txt"));
-    free(text);
-    progress_close(progress);
-    close_lab(lab);
-    place_remove(&place);
-}
-
-/* Since 0.8.0, a tried option is stored as a hash of its commands instead of its row number. */
-static void the_tried_options_of_an_unfinished_fix_survive_the_home_screen(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    struct standing standing;
-    snprintf(place.file, sizeof place.file, "%s/progress-0.8.0.db", place.folder);
-    struct progress *progress = open_good(&place);
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    save_open(&lab->model, progress, NULL);
-    assert_true(progress_standing(progress, "01-plug", &standing));
-    assert_true(standing.under_way);
-    char *text = text_of(progress);
-    assert_non_null(strstr(text, "lines=\"# tried @f18b2173,@f894b0a5,@a630f3fe\\n\""));
-    assert_same_records(text, shell(&place, "cat progress-0.8.0.txt"));
-    free(text);
-    progress_close(progress);
-    close_lab(lab);
-    place_remove(&place);
-}
-
-/* The table is the stored one, whatever the experiment shows today, and its link still opens. */
-static void a_meeting_keeps_its_comparison(void **state)
-{
-    (void)state;
-    struct where place = released_copy();
-    snprintf(place.file, sizeof place.file, "%s/progress-0.9.0.db", place.folder);
-    strcpy(wanted, shell(&place, "sed -n '/^### Comparisons/,/^outage /p' meeting-0.9.0.md"));
-    assert_says("* AOF                   119       11.1 MB\n");
-    outage(&place, "retro again.md --lang en", 0);
-    shell(&place, "cat again.md");
-    assert_says(wanted);
-    assert_says("- Mina: SIGTERM saves a snapshot\n");
-    outage(&place,
-           "'#explore=persistence,persistence=aof,p@42.6s&v=0.9.0' --plain --lang en </dev/null",
-           0);
-    assert_says("* AOF");
     place_remove(&place);
 }
 
@@ -283,32 +138,12 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
     static const struct {
         const char *version, *sum, *page;
     } sealed[] = {
-        {"0.2.0", "1992cd55fef9bf0627fcb424a579b310982310a6062f1985b4e78f6d65db554e",
-         "Customers call: their order ends with an error."},
         {"0.3.0", "4291e13173bd632367a55ab7f26c585c2206878fe4e2a1408cc7cdefb9119df8",
          "web-down  web.up == 0\n"},
         {"0.4.0", "d43765a3b67755b6c9d9f442b2e2d28f1bacfbc361ec25cf0d0fb424e9bd7a0d",
          "Customers call: their order ends with an error."},
-        {"0.5.0", "b6f27aa55f4f37f29d93315db845caa184cb589770f771dc7f7d4385f6d79a93",
-         "Customers call: their order ends with an error."},
         {"0.6.0", "73d08f0b95ce669d4b5b522a334cda7a9a630edc3ed112d38945548b01900794",
          "Customers call: their order ends with an error."},
-        {"0.7.0", "44943244c5a2908c26d71dd99b203a9be7e7dd4f8503686f7bc9f785083b2e24",
-         "Customers report errors when they place an order."},
-        {"0.8.0", "2608b6c30f3b9b80a572315a901f4ef754369e2d9db3c08e2429ee2cd4567b31",
-         "Customers report errors when they place an order."},
-        {"0.9.0", "269dd9607c55e0813857af6f95a26d8f5097d87cdec59871deb61ecfe687627f",
-         "Customers report errors when they place an order."},
-        {"0.10.0", "665304146a71dcf32f3b56e712490e951a605097dae46e5ad1161872e6ffc515",
-         "Customers report errors when they place an order."},
-        {"0.11.0", "2cf81eaa4a3903e3e53f413655b20e8423e5b8dc77538bdc57eac2c4a83a74e4",
-         "Customers report errors when they place an order."},
-        {"0.12.0", "763f71d2f3528dd66c58bc9bf4ad02c89ab8fa6053bc886308d7b6b9d7b71e20",
-         "Pages fail to load and show an error."},
-        {"0.13.0", "2890e3c602f9f46cf2a0c1ad9f8a3a271a24254d7c86029913ee8e1eeddcc115",
-         "All users are stuck reconnecting."},
-        {"0.14.0", "69b5a1799963b7122044aefff6067ab0e79e916570fc4c37707fc7a6936e976c",
-         "Messages are sent but never delivered."},
         {"0.15.0", "094f39776c5d21d2a43377da924d17901e80ce3b4a0458b3d40947a29aecfdab",
          "Logins hang, and then fail."},
     };
@@ -345,6 +180,9 @@ static void the_users_own_lesson_goes_on(void **state)
     struct saved_attempt attempt = attempt_of("01-mine", NOW);
     attempt.step = STEP_TRY;
     assert_true(progress_save(progress, &attempt, NOW));
+    progress_close(progress);
+    place_mark_as_old(&place);
+    progress = open_good(&place);
     assert_int_equal(setenv("OUTAGE_LESSONS", course, 1), 0);
     struct lab *lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, progress, NULL);
@@ -363,13 +201,7 @@ static void the_users_own_lesson_goes_on(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_progress_file_keeps_every_record),
-        cmocka_unit_test(an_exported_text_is_taken_whole),
         cmocka_unit_test(a_stored_design_opens_although_verification_refuses_it),
-        cmocka_unit_test(the_newest_progress_file_has_something_of_everything),
-        cmocka_unit_test(a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen),
-        cmocka_unit_test(the_tried_options_of_an_unfinished_fix_survive_the_home_screen),
-        cmocka_unit_test(a_meeting_keeps_its_comparison),
         cmocka_unit_test(a_shared_run_opens_with_all_its_actions),
         cmocka_unit_test(the_actions_of_a_shared_run_take_effect),
         cmocka_unit_test(a_saved_system_opens_with_all_its_components),

@@ -23,7 +23,7 @@ static void import_progress(struct progress *to, struct progress *from)
 {
     char error_text[300], *text = text_of(from);
     uint32_t added;
-    assert_memory_equal(text, "outage-progress 4\n", 18);
+    assert_memory_equal(text, "outage-progress 5\n", 18);
     assert_true(progress_import(to, text, strlen(text), &added, LANGUAGE_EN, &TEXT(error_text)));
     free(text);
 }

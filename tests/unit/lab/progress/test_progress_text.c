@@ -147,11 +147,12 @@ static void the_first_line_says_what_it_is(void **state)
     } rows[] = {
         {"", "1:1: this is not a file"},
         {"hello\n", "1:1: this is not a file"},
-        {"outage-progress 5\n", "1:1: this file was exported by a newer"},
+        {"outage-progress 6\n", "1:1: this file was exported by a newer"},
         {"outage-progress 1", NULL},
         {"outage-progress 2", NULL},
         {"outage-progress 3", NULL},
         {"outage-progress 4", NULL},
+        {"outage-progress 5", NULL},
         {"outage-progress 2 \r\n", NULL}, /* a mail program put the blank there */
         {"\xef\xbb\xbfoutage-progress 1\r\n\r\n# a remark\r\n", NULL},
     };

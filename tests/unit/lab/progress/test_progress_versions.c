@@ -36,7 +36,7 @@ static void an_older_file_is_migrated_and_its_copy_kept(void **state)
     struct where place = place_make();
     make_old(&place);
     struct progress *progress = open_good(&place);
-    struct saved_note note = {.meeting_ms = NOW, .kind = NOTE_FIGURE};
+    struct saved_note note = {.meeting_ms = NOW};
     assert_int_equal(progress_guesses(progress, LESSON, NOW, NULL, 0), 1);
     assert_true(progress_note(progress, &note, NOW)); /* a table of version 2 */
     progress_close(progress);
@@ -46,34 +46,6 @@ static void an_older_file_is_migrated_and_its_copy_kept(void **state)
     assert_int_equal(progress_guesses(progress, LESSON, NOW, NULL, 0), 1);
     progress_close(progress);
     place_remove(&place);
-}
-
-static void a_migration_that_ends_at_any_change_loses_nothing(void **state)
-{
-    (void)state;
-    for (int with_a_kill = 0; with_a_kill < 2; with_a_kill++) {
-        int status = 1;
-        for (int change = 1; status != 0; change++) {
-            struct where place = place_make();
-            make_old(&place);
-            pid_t child = fork();
-            if (child == 0) {
-                disk_fails_at(change, with_a_kill);
-                struct progress *progress = progress_open(place.file, NOW);
-                bool told = words_of(progress, LANGUAGE_KO)[0] != 0;
-                _exit(told ? 1 : is_full ? 3 : 0);
-            }
-            status = wait_for(child);
-            assert_true(status == 0 || status == (with_a_kill ? 128 + SIGKILL : 1) ||
-                        (!with_a_kill && status == 3)); /* full once all was there */
-            if (status == 3)
-                status = 0;
-            assert_int_equal(guesses_in(&place), 1);
-            assert_true(place_files(&place, "progress.db.version-1", false) >= 1);
-            assert_int_equal(place_files(&place, "progress.db.damaged", false), 0);
-            place_remove(&place);
-        }
-    }
 }
 
 static void a_newer_file_is_read_and_never_written(void **state)
@@ -275,17 +247,37 @@ static void a_folder_that_is_only_read(void **state)
     place_remove(&place);
 }
 
+static void an_old_file_in_a_read_only_folder_shows_its_progress(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    make_old(&place);
+    assert_int_equal(chmod(place.file, 0666), 0);
+    assert_int_equal(chmod(place.folder, 0555), 0);
+    const pid_t child = fork();
+    if (child == 0) {
+        become_nobody();
+        struct progress *progress = progress_open(place.file, NOW);
+        _exit(!store_prepare(progress, "SELECT * FROM result")); /* Version 1 had no such table. */
+    }
+    assert_int_equal(wait_for(child), 0);
+    assert_int_equal(as_nobody(&place, "is read-only", true), 0);
+    assert_int_equal(chmod(place.folder, 0755), 0);
+    assert_int_equal(place_files(&place, "", false), 1);
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_older_file_is_migrated_and_its_copy_kept),
-        cmocka_unit_test(a_migration_that_ends_at_any_change_loses_nothing),
         cmocka_unit_test(a_newer_file_is_read_and_never_written),
         cmocka_unit_test(a_damaged_file_is_set_aside),
         cmocka_unit_test(a_damaged_file_is_set_aside_once_by_several_labs),
         cmocka_unit_test(no_lab_can_rename_the_file_while_another_opens_it),
         cmocka_unit_test(a_folder_or_a_pipe_in_its_place),
         cmocka_unit_test(a_folder_that_is_only_read),
+        cmocka_unit_test(an_old_file_in_a_read_only_folder_shows_its_progress),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -15,13 +15,12 @@ static void send_input_kind(struct world *world, uint32_t connection,
 }
 
 /* Sends the lines in one write, and returns everything received within 100 ms. */
-static const char *send_pipeline(struct world *world, enum external_app_input_kind kind,
-                                 const char *const *lines)
+static const char *send_pipeline(struct world *world, const char *const *lines)
 {
-    send_input_kind(world, 1, kind);
+    send_input_kind(world, 1, EXTERNAL_APP_PIPELINE);
     while (*lines != NULL)
         app_send(world, 1, *lines++);
-    send_input_kind(world, 1, kind);
+    send_input_kind(world, 1, EXTERNAL_APP_PIPELINE);
     run_more_ms(world, 100);
     return app_connections[1].at;
 }
@@ -34,44 +33,35 @@ static struct world *open_connected_world(void)
     return world;
 }
 
-static uint64_t count_pipeline_events(enum external_app_input_kind kind)
+static void ten_replies_take_one_segment(void **unused)
 {
+    (void)unused;
     static const char *const lines[] = {"SET a 9998", "INCR a",  "INCR a",   "INCR a",
                                         "GET a",      "GET b",   "SET b 12", "GET b",
                                         "NOPE",       "DEL a b", NULL};
     struct world *world = open_connected_world();
     uint64_t before = world->events;
-    assert_string_equal(send_pipeline(world, kind, lines),
+    assert_string_equal(send_pipeline(world, lines),
                         OK ":9999\r\n:10000\r\n:10001\r\n$5\r\n10001\r\n$-1\r\n" OK "$2\r\n12\r\n"
                            "-ERR unknown command 'NOPE', with args beginning with: \r\n:2\r\n");
     same(world, "app.in_flight", 0);
     same(world, "app.refused", 1);
-    uint64_t events = world->events - before;
+    assert_in_range(world->events - before, 1, 9); /* Each segment is an event. */
     plain_close(world);
-    return events;
-}
-
-static void ten_replies_take_one_segment(void **unused)
-{
-    (void)unused;
-    assert_true(count_pipeline_events(EXTERNAL_APP_PIPELINE) + 9 <=
-                count_pipeline_events(EXTERNAL_APP_LEGACY_PIPELINE));
 }
 
 static void replies_before_a_blocking_command_or_quit_are_not_held_back(void **unused)
 {
     (void)unused;
     struct world *world = open_connected_world();
-    assert_string_equal(
-        send_pipeline(world, EXTERNAL_APP_PIPELINE,
-                      (const char *const[]){"SET a 1", "SET b 2", "BLPOP l 0", "GET a", NULL}),
-        OK OK);
+    assert_string_equal(send_pipeline(world, (const char *const[]){"SET a 1", "SET b 2",
+                                                                   "BLPOP l 0", "GET a", NULL}),
+                        OK OK);
     assert_app_reply(world, 2, "RPUSH l x", ":1\r\n");
     run_more_ms(world, 10);
     assert_string_equal(app_connections[1].at, OK OK "*2\r\n$1\r\nl\r\n$1\r\nx\r\n$1\r\n1\r\n");
-    assert_string_equal(send_pipeline(world, EXTERNAL_APP_PIPELINE,
-                                      (const char *const[]){"SET a 3", "QUIT", "SET a 4", NULL}),
-                        OK OK);
+    assert_string_equal(
+        send_pipeline(world, (const char *const[]){"SET a 3", "QUIT", "SET a 4", NULL}), OK OK);
     assert_true(app_connections[1].closed);
     assert_app_reply(world, 2, "GET a", "$1\r\n3\r\n");
     plain_close(world);
@@ -95,7 +85,7 @@ static void replies_larger_than_the_send_buffer_all_arrive(void **unused)
     for (size_t i = 0; i < 200; i++)
         lines[i] = i % 2 == 0 ? "GET a" : "SET b 1";
     world->outside->guest = count_bytes;
-    send_pipeline(world, EXTERNAL_APP_PIPELINE, lines);
+    send_pipeline(world, lines);
     run_more_ms(world, 2000);
     same(world, "app.in_flight", 0);
     assert_int_equal(received_bytes, 100 * (strlen("$100000\r\n\r\n" OK) + 100000));

@@ -108,6 +108,9 @@ static void the_passes_of_0_14_0_get_their_ticks(void **state)
         assert_true(progress_design(lab->model.progress,
                                     &(struct saved_design){.brief = PATH_BRIEF_ID}, scripts[i],
                                     NOW + i));
+    kill_program(lab);
+    place_mark_as_old(&place);
+    lab = start_program(&place);
 
     const struct path_levels levels = path_read_levels(&lab->model);
     assert_true(levels.levels[0].is_passed && levels.passed_count == 1);

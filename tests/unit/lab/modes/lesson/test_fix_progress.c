@@ -148,12 +148,13 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
     char error_text[LINE_BYTES] = "";
-    char *file = reading_file(OUTAGE_SOURCE_DIR "/tests/released/progress-0.8.0.txt", NULL,
-                              &(struct error){0});
+    const char *file =
+        "outage-progress 2\nattempt lesson=\"01-plug\" "
+        "started=2026-12-29T00:21:56.038Z step=5 seed=7 meeting=- "
+        "lines=\"# tried @f18b2173,@f894b0a5,@a630f3fe\\n\" changed=2026-12-29T00:22:26.944Z\n";
     (void)state;
     assert_true(progress_import(lab->model.progress, file, strlen(file), &(uint32_t){0},
                                 LANGUAGE_EN, &TEXT(error_text)));
-    free(file);
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
     assert_row(lab, "Snapshot after 3 s", "?");

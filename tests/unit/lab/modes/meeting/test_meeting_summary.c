@@ -201,6 +201,7 @@ static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
         .meeting_ms = NOW, .people = 2, .lesson_count = 1, .lessons = {"09-connections"}};
     assert_true(progress_agenda(progress, &agenda, NOW));
     progress_close(progress);
+    place_mark_as_old(&location);
     assert_int_equal(place_outage(&location, "retro --lang en", output, sizeof output), 0);
     assert_contains(output, "A: (3) 8,192\n");
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);

@@ -13,8 +13,8 @@ static void keep_meeting(struct progress *progress, uint64_t started_ms)
     struct saved_meeting meeting = {.started_ms = started_ms, .ended_ms = started_ms + 31 * 60000};
     struct saved_attempt attempt = attempt_of(LESSON, NOW);
     struct saved_counted counted = {.started_ms = NOW, .number = 39443};
-    struct saved_sentence sentence = {.started_ms = NOW, .person = 1};
-    struct saved_note note = {.meeting_ms = started_ms, .kind = NOTE_FILE};
+    struct saved_sentence sentence = {.started_ms = NOW, .question = CLOSING_QUESTION, .person = 1};
+    struct saved_note note = {.meeting_ms = started_ms};
     attempt.meeting_ms = started_ms;
     assert_true(progress_meeting(progress, &meeting, NOW));
     assert_true(progress_save(progress, &attempt, NOW));
@@ -37,12 +37,9 @@ static void keep_meeting(struct progress *progress, uint64_t started_ms)
     snprintf(sentence.words, sizeof sentence.words, "OK was *not* \x1b[31m safe\n# and more");
     assert_true(progress_sentence(progress, &sentence, NOW));
     snprintf(note.lesson, sizeof note.lesson, LESSON);
-    snprintf(note.words, sizeof note.words, "ours it's.lab");
-    assert_true(progress_note(progress, &note, NOW));
-    assert_true(progress_note(progress, &note, NOW + 1)); /* twice `n` is one note */
-    note.kind = NOTE_FIGURE;
     snprintf(note.words, sizeof note.words, "received OK: 42,298");
     assert_true(progress_note(progress, &note, NOW));
+    assert_true(progress_note(progress, &note, NOW + 1)); /* The same words are one note. */
 }
 
 static char *page_of(struct progress *progress, uint32_t number, enum language language)
@@ -98,15 +95,17 @@ static const char english_page[] =
     "- Guesses: A: 1,000 orders → 40,000 orders (4만 \\| \\<b>) · "
     "B: 21,000 orders → 40,001 orders (4만 \\| \\<b>) · "
     "C: 41,000 orders\n"
-    "- Replay: `outage 'ours it'\\''s.lab'`\n"
-    "\n"
-    "### Takeaways\n"
-    "\n"
-    "- B: OK was \\*not\\* ?[31m safe\n\\# and more\n"
+    "- Replay: `outage 01-plug # seed 7`\n"
     "\n"
     "### Notes\n"
     "\n"
     "- received OK: 42,298\n"
+    "\n"
+    "## Takeaways\n"
+    "\n"
+    "> What will you check or change in your own service?\n"
+    "\n"
+    "- B: OK was \\*not\\* ?[31m safe\n\\# and more\n"
     "\n";
 
 static void a_meeting_becomes_a_page(void **state)
@@ -133,7 +132,7 @@ static void a_meeting_becomes_a_page(void **state)
                                          "결과: **39,443건**",
                                          "가장 가까운 예측: A 님 (557건 차이)",
                                          "- B: OK was",
-                                         "다시 보기: `outage 'ours it"};
+                                         "다시 보기: `outage 01-plug"};
     for (size_t i = 0; i < sizeof korean / sizeof *korean; i++)
         if (!strstr(page, korean[i]))
             fail_msg("not there: %s\n%s", korean[i], page);

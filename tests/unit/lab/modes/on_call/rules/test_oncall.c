@@ -73,7 +73,7 @@ static void assert_incident_is_saved(struct oncall *oncall)
     assert_int_equal(call.started_ms, 1000);
     text_clear(&text);
     assert_true(progress_export(progress, append_line, &text));
-    assert_says(exported, "outage-progress 4\n");
+    assert_says(exported, "outage-progress 5\n");
     assert_says(exported, "\ncall incident=");
     assert_says(exported, "set lb-1 to=api-2");
     progress_close(progress);
