@@ -16,7 +16,7 @@ static void paste_text(struct lab *lab, const char *text)
 static void a_click_outside_a_button_keeps_a_paste(void **state)
 {
     (void)state;
-    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     page_resize(lab, 80, 24);
     paste_text(lab, "A: 10\nB: 20\nC: 30");
     view_render(&lab->model, &lab->canvas);
@@ -160,7 +160,7 @@ static void every_guest_question_has_large_tap_targets(void **state)
 static void the_released_note_key_works_but_is_not_listed(void **state)
 {
     (void)state;
-    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     page_resize(lab, 120, 40);
     type(lab, "?");
     assert_shows(lab, "take a note");

@@ -104,7 +104,7 @@ static void click_on(struct lab *lab, const char *label)
 static void a_click_on_the_button_uses_the_guesses(void **state)
 {
     (void)state;
-    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     paste(lab, "C: 30\nA: 10\nB: 20");
     click_on(lab, "CHAT LINE");
     click_on(lab, "Use these guesses");

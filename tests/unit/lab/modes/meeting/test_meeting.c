@@ -101,7 +101,7 @@ static void the_clock_warns_but_never_interrupts(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug,02-save-point,03-log");
+    struct lab *lab = begin_meeting(&place, "01-plug:plug,02-save-point,03-log");
     set_size(lab, 120, 40);
     lab->model.redraw = false;
     wait_ms(lab, 999);
@@ -139,7 +139,7 @@ static void a_long_break_does_not_count(void **state)
     } rows[] = {{3 * MINUTE_MS, " 4:00", 0}, {DAY, " 1:00", 1}};
     for (int i = 0; i < 2; i++) {
         struct where place = place_make();
-        struct lab *lab = begin_meeting(&place, "01-plug");
+        struct lab *lab = begin_meeting(&place, "01-plug:plug");
         wait_ms(lab, MINUTE_MS);
         submit_words(lab, "5");
         meeting_clock_ms += rows[i].away_ms;
@@ -158,7 +158,7 @@ static void a_note_has_the_numbers_and_gives_nothing_away(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug");
+    struct lab *lab = begin_meeting(&place, "01-plug:plug");
     struct progress *progress = lab->model.progress;
     struct saved_note notes[4];
     type(lab, "12");

@@ -71,7 +71,7 @@ static void only_the_explore_after_watch_shows_everything(void **state)
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
     home_of(&lab->model)->done[lesson_numbered(lab, 1)] = true;
-    plan_lessons(lab, "01-plug");
+    plan_lessons(lab, "01-plug:plug");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(explore->hidden.actions & explore->tour->deferred.actions,
                      explore->tour->deferred.actions);

@@ -17,7 +17,7 @@ static void the_group_is_told_whether_its_guesses_differ(void **state)
                 {{"0", "0", "1"}, true},
                 {{"0", "", "0"}, false}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct lab *lab = begin_meeting(NULL, "01-plug");
+        struct lab *lab = begin_meeting(NULL, "01-plug:plug");
         guess_of_three(lab, rows[i].words[0], rows[i].words[1], rows[i].words[2]);
         assert_shows(lab, rows[i].differ ? "Your guesses differ." : "You all agree. B, argue");
         assert_true(flow_open_question(&lab->model));
@@ -28,14 +28,14 @@ static void the_group_is_told_whether_its_guesses_differ(void **state)
 static void close_guesses_keep_their_names_on_the_bar(void **state)
 {
     (void)state;
-    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     set_size(lab, 120, 40);
     guess_of_three(lab, "20k", "20k", "20k");
     assert_shows(lab, "▼ A, B, C 20,000");
     type(lab, "20100");
     assert_shows(lab, "▼ A 20,100, B 20,000, C 20,000");
     close_lab(lab);
-    lab = begin_meeting(NULL, "01-plug");
+    lab = begin_meeting(NULL, "01-plug:plug");
     set_size(lab, 120, 40);
     guess_of_three(lab, "0", "1000", "40k");
     assert_shows(lab, "▼ A 0, B 1,000");
@@ -45,7 +45,7 @@ static void close_guesses_keep_their_names_on_the_bar(void **state)
 static void agreement_is_not_shown_above_the_next_question(void **state)
 {
     (void)state;
-    struct lab *lab = begin_meeting(NULL, SHORT_TOPIC ",01-plug");
+    struct lab *lab = begin_meeting(NULL, SHORT_TOPIC ",01-plug:plug");
     guess_of_three(lab, "7", "7", "7");
     assert_shows(lab, "You all agree.");
     press(lab, KEY_CODE_ENTER);
@@ -60,7 +60,7 @@ static void both_rounds_are_stored_and_the_answer_stays_hidden_until_the_run(voi
     (void)state;
     static const int64_t numbers[] = {40000, 30000, 0, 100, 35000, 0};
     struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug");
+    struct lab *lab = begin_meeting(&place, "01-plug:plug");
     struct saved_guess stored[8];
     submit_words(lab, "4xyz");
     assert_shows(lab, "not a valid guess");
@@ -91,7 +91,7 @@ static void a_group_that_agrees_has_no_second_round_on_record(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug");
+    struct lab *lab = begin_meeting(&place, "01-plug:plug");
     guess_of_three(lab, "7", "7", "7");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
@@ -104,7 +104,7 @@ static void a_second_round_resumes_with_its_changes(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug");
+    struct lab *lab = begin_meeting(&place, "01-plug:plug");
     guess_of_three(lab, "40000", "30000", "0");
     kill_lab(lab);
     lab = resume_meeting(&place);

@@ -14,7 +14,7 @@
 
 static struct lab *play_one_question(const struct where *location)
 {
-    struct lab *lab = begin_meeting(location, "01-plug");
+    struct lab *lab = begin_meeting(location, "01-plug:plug");
     guess_of_three(lab, "0", "20000", "42300");
     press(lab, KEY_CODE_TAB);
     submit_words(lab, "4만");

@@ -166,7 +166,7 @@ static void a_reload_keeps_what_the_host_typed(void **state)
 {
     (void)state;
     struct where location = place_make();
-    struct lab *lab = begin_meeting(&location, "01-plug");
+    struct lab *lab = begin_meeting(&location, "01-plug:plug");
     type(lab, "4321");
     update_time(&lab->model, 0);
     kill_lab(lab);

@@ -113,7 +113,7 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
 
 static void a_line_for_a_replaced_question_is_skipped(void **state)
 {
-    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     struct result_line old = {.name = "Minsu",
                               .subject = "01-plug",
                               .cells = {"kept", "round 1", "0"},
