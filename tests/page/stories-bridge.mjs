@@ -112,7 +112,7 @@ export default {
   },
 
   async 'bridge: a guest stays in the second round after a reload'({open}) {
-    const tab = await open('#meeting=01-plug,02-save-point');
+    const tab = await open('#meeting=01-plug:plug,02-save-point');
     await tab.shows('What is your name?');
     await tab.page.keyboard.type('A');
     await tab.press('Enter', AT_GUESS);

@@ -75,11 +75,11 @@ static void a_host_keeps_a_guess_and_a_takeaway(void **state)
 static void a_guest_only_switches_the_round(void **state)
 {
     (void)state;
-    const char *first_round_link = "#meeting=01-plug&part=1&question=1&round=1";
+    const char *first_round_link = "#meeting=01-plug:plug&part=1&question=1&round=1";
     char address[LINE_BYTES] = "";
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
-    location_go(&lab->model, "#meeting=01-plug");
+    location_go(&lab->model, "#meeting=01-plug:plug");
     submit_words(lab, "Minsu");
     submit_words(lab, "400");
     type(lab, "2");
