@@ -20,7 +20,7 @@ static const char *append_escaped_byte(struct text *to, const char *at, const ch
         text_add_char(to, (char)(escaped_digit(at[1]) * 16 + escaped_digit(at[2])));
         return at + 3;
     }
-    const char *letter = memchr(letters, *at, strlen(letters));
+    const char *letter = memchr(letters, *at, sizeof letters - 1);
     text_add_char(to, *(letter ? controls + (letter - letters) : at));
     return at + 1;
 }
