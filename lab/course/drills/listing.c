@@ -59,15 +59,21 @@ static bool drill_read_listing(const char *folder, struct drill_listing *listing
     return is_valid;
 }
 
-bool drill_is_folder(const char *path)
+bool content_folder_has_heading(const char *folder, const char *heading)
 {
     bool found = false;
     for (enum language i = 0; i < LANGUAGES && !found; i++) {
-        char *source = drill_read_source(path, i);
-        found = source && (strstr(source, "\n## captions") || strstr(source, "\n## runbook"));
+        char *source = drill_read_source(folder, i);
+        found = source && strstr(source, heading);
         free(source);
     }
     return found;
+}
+
+bool drill_is_folder(const char *path)
+{
+    return content_folder_has_heading(path, "\n## captions") ||
+           content_folder_has_heading(path, "\n## runbook");
 }
 
 char *drill_find(const char *name)

@@ -39,6 +39,19 @@ void drill_text_path(struct text *path, const char *folder, enum language langua
     text_printf(path, "%s/%s.md", folder, language == LANGUAGE_KO ? "ko" : "en");
 }
 
+unsigned content_parse_texts(struct lesson_text texts[LANGUAGES], const struct lesson_form *form,
+                             const char *folder, char *const sources[LANGUAGES],
+                             enum language language, struct text *error_text)
+{
+    for (enum language i = 0; i < LANGUAGES; i++) {
+        char path[CONTENT_PATH_BYTES + 16];
+        drill_text_path(&TEXT(path), folder, i);
+        if (!lesson_text_read(&texts[i], path, sources[i], form, language, error_text))
+            return i;
+    }
+    return LANGUAGES;
+}
+
 bool drill_read_texts(struct lesson_text texts[LANGUAGES], struct drill_listing *about,
                       const char *folder, char *const sources[LANGUAGES], enum language language,
                       struct text *error_text)
@@ -46,14 +59,12 @@ bool drill_read_texts(struct lesson_text texts[LANGUAGES], struct drill_listing 
     *about =
         (struct drill_listing){.minutes = DRILL_MINUTES, .type = &drill_types[DRILL_TYPE_GUIDED]};
     content_base_name(folder, &TEXT(about->id));
+    const unsigned parsed =
+        content_parse_texts(texts, &drill_form, folder, sources, language, error_text);
 
-    for (enum language i = 0; i < LANGUAGES; i++) {
-        char path[CONTENT_PATH_BYTES + 16];
+    /* The first text describes the drill even if the second has an error. */
+    for (unsigned i = 0; i < parsed; i++) {
         struct lesson_text *text = &texts[i];
-        drill_text_path(&TEXT(path), folder, i);
-        if (!lesson_text_read(text, path, sources[i], &drill_form, language, error_text))
-            return false;
-
         for (unsigned section = 0; section < DRILL_SECTIONS; section++)
             for (uint32_t k = 0; k < text->block_count[section]; k++)
                 drill_convert_marks(text->blocks[section][k].words);
@@ -66,5 +77,5 @@ bool drill_read_texts(struct lesson_text texts[LANGUAGES], struct drill_listing 
         if (text->block_count[DRILL_SECTION_GOAL])
             text_add(&TEXT(about->goal[i]), text->blocks[DRILL_SECTION_GOAL][0].words);
     }
-    return true;
+    return parsed == LANGUAGES;
 }

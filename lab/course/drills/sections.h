@@ -18,6 +18,14 @@ enum drill_section {
 };
 extern const struct lesson_form drill_form;
 
+/* These two also serve the advanced incidents, whose texts only have other headings. */
+bool content_folder_has_heading(const char *folder, const char *heading);
+/* Returns how many texts were parsed before a failure, for which it writes "FILE:LINE:COLUMN: ...".
+ * The caller releases all texts. */
+unsigned content_parse_texts(struct lesson_text texts[LANGUAGES], const struct lesson_form *form,
+                             const char *folder, char *const sources[LANGUAGES],
+                             enum language language, struct text *error_text);
+
 void drill_text_path(struct text *path, const char *folder, enum language language);
 /* Parses the folder's two sources into `texts`, and describes the drill in `about`. A drill with
  * the section `answers` is an incident. The caller releases the texts, also after a failure. */

@@ -1,13 +1,49 @@
-/* Implements `outage check` for an incident by running the text, world and run checks in order. */
+/* Reports problems in On call content, and runs the checks of an advanced incident in order. */
 #include "lab/modes/on_call/rules/check.h"
 
-#include "lab/modes/on_call/rules/authoring.h"
+#include <string.h>
 
-#define SEED_FIRST 1 /* The first seed to try after the world's own. */
+#include "lab/base/errors.h"
+#include "lab/modes/on_call/rules/authoring.h"
 
 struct spot incident_spot(const struct incident_check *check, uint32_t line, const char *word)
 {
     return (struct spot){check->incident->path, check->incident->world, line, word, 0};
+}
+
+void incident_fail_world(struct incident_check *check, uint32_t line, const char *word,
+                         const struct error_code *id, const char *a, const char *b)
+{
+    check_fail(&check->check, incident_spot(check, line, word), id, a, b, NULL);
+}
+
+void incident_fail_text(struct incident_check *check, enum language language, uint32_t line,
+                        const char *word, const struct error_code *id, const char *a, const char *b)
+{
+    check_fail(&check->check, spot_text(&check->incident->text[language], line, word), id, a, b,
+               NULL);
+}
+
+uint32_t incident_section_line(const struct lesson_text *text, unsigned section)
+{
+    return text->step_line[section] ? text->step_line[section] : text->front[FRONT_TITLE].line;
+}
+
+void incident_check_form(struct incident_check *check, const struct lesson_form *form,
+                         const char *id, unsigned optional_sections)
+{
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        const struct lesson_text *text = &check->incident->text[language];
+        const char *own_id = text->front[FRONT_ID].words;
+        check_file(&check->check, text);
+        if (!own_id || strcmp(own_id, id) != 0)
+            incident_fail_text(check, language, text->front[FRONT_ID].line, own_id, ERROR_LESSON_ID,
+                               own_id ? own_id : "", id);
+        for (unsigned section = 0; form->headings[section]; section++)
+            if (!text->block_count[section] && !(optional_sections >> section & 1))
+                incident_fail_text(check, language, incident_section_line(text, section), NULL,
+                                   ERROR_INCIDENT_EMPTY, form->headings[section], NULL);
+    }
 }
 
 uint32_t incident_check(const char *folder, unsigned seeds, enum language language,
@@ -26,7 +62,7 @@ uint32_t incident_check(const char *folder, unsigned seeds, enum language langua
     incident_check_texts(&check);
     incident_check_world(&check);
     for (unsigned i = 0; i < seeds && check.check.failed == 0; i++)
-        incident_check_run(&check, i ? SEED_FIRST + i - 1 : 0);
+        incident_check_run(&check, i);
     incident_close(incident);
     return check.check.failed;
 }

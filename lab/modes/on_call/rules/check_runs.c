@@ -6,6 +6,7 @@
 #include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/check.h"
 #include "lab/modes/on_call/rules/judge.h"
+#include "lab/session/language/script.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,13 +25,6 @@ struct seed_check {
     struct session *healthy_session; /* The session at the same instant without the fault. */
     uint64_t fault_ns;
 };
-
-static void fail(const struct seed_check *seed_check, uint32_t line, const char *word,
-                 const struct error_code *id, const char *a, const char *b)
-{
-    check_fail(&seed_check->check->check, incident_spot(seed_check->check, line, word), id, a, b,
-               NULL);
-}
 
 /* --- Running the incident --------------------------------------------------------------------- */
 
@@ -84,22 +78,17 @@ static bool run_until_page(struct seed_check *seed_check)
 {
     struct session_options options = {.language = seed_check->check->check.language,
                                       .events_max = 2 * MAX_INCIDENT_EVENTS};
-    struct command command;
+    const struct incident *incident = seed_check->incident;
+    struct script_cursor cursor = {incident->script + length_before_fault(incident),
+                                   incident->fault_line - 1};
     struct error error;
-    uint32_t number = seed_check->incident->fault_line;
     seed_check->paged_session = session_copy(seed_check->healthy_session, 0, &options, &error);
     if (!seed_check->paged_session)
         return report_run_failure(seed_check, NULL, &error, NULL), false;
-    for (const char *at = seed_check->incident->script + length_before_fault(seed_check->incident);
-         *at; number++) {
-        char line[COMMAND_BYTES * 2];
-        size_t bytes = strcspn(at, "\n");
-        text_add_bytes(&TEXT(line), at, bytes);
-        at += bytes + (at[bytes] == '\n');
-        if (language_split(&command, line, number, &error) &&
-            session_command(seed_check->paged_session, &command, &error))
+    for (struct script_line line; script_next(&cursor, &line);) {
+        if (session_command(seed_check->paged_session, &line.whole, &error))
             continue;
-        report_run_failure(seed_check, seed_check->paged_session, &error, &command);
+        report_run_failure(seed_check, seed_check->paged_session, &error, &line.whole);
         return false;
     }
     return true;
@@ -136,14 +125,17 @@ static void check_alerts(const struct seed_check *seed_check)
         has_noise = has_noise || (figure(seed_check->healthy_session, name, "state", &value) &&
                                   strcmp(value.words, "firing") == 0);
         if (figure(seed_check->healthy_session, name, "pages", &value) && value.number > 0)
-            fail(seed_check, page_line, NULL, ERROR_INCIDENT_FALSE_PAGE, name, seed_check->seed);
+            incident_fail_world(seed_check->check, page_line, NULL, ERROR_INCIDENT_FALSE_PAGE, name,
+                                seed_check->seed);
         else if (figure(seed_check->paged_session, name, "pages", &value) && value.number > 0)
             paged = true;
     }
     if (has_alerts && !paged)
-        fail(seed_check, page_line, NULL, ERROR_INCIDENT_NO_PAGE, seed_check->seed, NULL);
+        incident_fail_world(seed_check->check, page_line, NULL, ERROR_INCIDENT_NO_PAGE,
+                            seed_check->seed, NULL);
     if (has_alerts && !has_noise)
-        fail(seed_check, page_line, NULL, ERROR_INCIDENT_NO_NOISE, NULL, NULL);
+        incident_fail_world(seed_check->check, page_line, NULL, ERROR_INCIDENT_NO_NOISE, NULL,
+                            NULL);
 }
 
 static void check_page_delay(const struct seed_check *seed_check)
@@ -155,8 +147,8 @@ static void check_page_delay(const struct seed_check *seed_check)
     if ((uint64_t)value.number <= MAX_PAGE_DELAY_NS)
         return;
     value_add_screen(&TEXT(delay), &value);
-    fail(seed_check, seed_check->incident->page_line, NULL, ERROR_INCIDENT_LATE, delay,
-         seed_check->seed);
+    incident_fail_world(seed_check->check, seed_check->incident->page_line, NULL,
+                        ERROR_INCIDENT_LATE, delay, seed_check->seed);
 }
 
 /* --- The signs -------------------------------------------------------------------------------- */
@@ -198,14 +190,14 @@ static void check_signs(const struct seed_check *seed_check)
     for (uint32_t i = 0; i < incident->sign_count; i++) {
         const struct incident_sign *sign = &incident->signs[i];
         if (!is_sign_visible(seed_check, seed_check->paged_session, sign))
-            fail(seed_check, sign->line, sign->word, ERROR_INCIDENT_SIGN, sign->word,
-                 seed_check->seed);
+            incident_fail_world(seed_check->check, sign->line, sign->word, ERROR_INCIDENT_SIGN,
+                                sign->word, seed_check->seed);
         has_new_sign =
             has_new_sign || !is_sign_visible(seed_check, seed_check->healthy_session, sign);
     }
     if (incident->sign_count && !has_new_sign)
-        fail(seed_check, incident->signs[0].line, NULL, ERROR_INCIDENT_ALWAYS, seed_check->seed,
-             NULL);
+        incident_fail_world(seed_check->check, incident->signs[0].line, NULL, ERROR_INCIDENT_ALWAYS,
+                            seed_check->seed, NULL);
 }
 
 /* --- The mitigations -------------------------------------------------------------------------- */
@@ -264,8 +256,8 @@ static void check_mitigation(const struct seed_check *seed_check,
                    incident_spot(seed_check->check, row->mitigation->line, row->mitigation->name),
                    ERROR_INCIDENT_UNMET, row->mitigation->name, sentence, seed_check->seed);
     } else if (!row->mitigation->is_correct && !goal && !row->all_defects) {
-        fail(seed_check, row->mitigation->line, row->mitigation->name, ERROR_INCIDENT_MEETS,
-             row->mitigation->name, seed_check->seed);
+        incident_fail_world(seed_check->check, row->mitigation->line, row->mitigation->name,
+                            ERROR_INCIDENT_MEETS, row->mitigation->name, seed_check->seed);
     }
 }
 

@@ -1,6 +1,7 @@
 /* Checks an incident's English and Korean texts. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
 #include "lab/modes/on_call/rules/check.h"
 #include "lab/modes/on_call/rules/reading.h"
 
@@ -10,48 +11,16 @@
 #include "lab/base/paths/content_paths.h"
 #include "sim/engine/ascii.h"
 
-static void fail(struct incident_check *check, enum language language, uint32_t line,
-                 const char *word, const struct error_code *id, const char *a, const char *b)
-{
-    check_fail(&check->check, spot_text(&check->incident->text[language], line, word), id, a, b,
-               NULL);
-}
-
-/* Returns the line of a section. A missing section is reported at the title in the front matter. */
-static uint32_t section_line(const struct lesson_text *text, unsigned section)
-{
-    return text->step_line[section] ? text->step_line[section] : text->front[FRONT_TITLE].line;
-}
-
 /* --- Completeness ----------------------------------------------------------------------------- */
-
-static void check_sections(struct incident_check *check, enum language language)
-{
-    const struct incident *incident = check->incident;
-    const struct lesson_text *text = &incident->text[language];
-    const char *id = text->front[FRONT_ID].words;
-    char folder_name[256] = "";
-    struct text word = TEXT(folder_name);
-    content_short_name(check->check.folder, &word);
-    if (!id || strcmp(id, folder_name) != 0)
-        fail(check, language, text->front[FRONT_ID].line, id, ERROR_LESSON_ID, id ? id : "",
-             folder_name);
-    for (unsigned section = 0; section < INCIDENT_SECTIONS; section++)
-        if (text->block_count[section] == 0)
-            fail(check, language, section_line(text, section), NULL, ERROR_INCIDENT_EMPTY,
-                 incident_form.headings[section], NULL);
-}
 
 static void check_hints(struct incident_check *check, enum language language)
 {
     const struct lesson_text *text = &check->incident->text[language];
-    char number[8], max_hints[8];
-    text_add_u64(&TEXT(number), text->block_count[INCIDENT_HINTS]);
-    text_add_u64(&TEXT(max_hints), INCIDENT_HINT_COUNT);
     if (text->block_count[INCIDENT_HINTS] != INCIDENT_HINT_COUNT ||
         !check->incident->hints[language][INCIDENT_HINT_COUNT - 1])
-        fail(check, language, section_line(text, INCIDENT_HINTS), NULL, ERROR_INCIDENT_HINTS,
-             number, max_hints);
+        incident_fail_text(check, language, incident_section_line(text, INCIDENT_HINTS), NULL,
+                           ERROR_INCIDENT_HINTS, GROUPED(text->block_count[INCIDENT_HINTS]),
+                           GROUPED(INCIDENT_HINT_COUNT));
 }
 
 static bool names_mitigation_or_goal(const struct incident *incident, const char *item,
@@ -80,13 +49,13 @@ static void check_mitigation_texts(struct incident_check *check, enum language l
     for (uint32_t i = 0; i < text->block_count[INCIDENT_MITIGATIONS]; i++) {
         const struct block *block = &text->blocks[INCIDENT_MITIGATIONS][i];
         if (!names_mitigation_or_goal(incident, block->words, name))
-            fail(check, language, block->line, name, ERROR_INCIDENT_WAY, name, NULL);
+            incident_fail_text(check, language, block->line, name, ERROR_INCIDENT_WAY, name, NULL);
     }
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         if (!incident->mitigations[i].description[language] ||
             !incident->mitigations[i].description[language][0])
-            fail(check, language, section_line(text, INCIDENT_MITIGATIONS), NULL,
-                 ERROR_INCIDENT_SENTENCE, incident->mitigations[i].name, NULL);
+            incident_fail_text(check, language, incident_section_line(text, INCIDENT_MITIGATIONS),
+                               NULL, ERROR_INCIDENT_SENTENCE, incident->mitigations[i].name, NULL);
 }
 
 /* --- Consistency between languages ------------------------------------------------------------ */
@@ -117,8 +86,8 @@ static void check_section_numbers(struct incident_check *check, enum language la
             struct number number;
             while (number_next(block->words, &at, &number))
                 if (!number.known_word && !number_among(other_text, &number))
-                    fail(check, language, block->line, number.words, ERROR_INCIDENT_NUMBER,
-                         number.words, NULL);
+                    incident_fail_text(check, language, block->line, number.words,
+                                       ERROR_INCIDENT_NUMBER, number.words, NULL);
         }
         free(other_text);
     }
@@ -147,8 +116,8 @@ static void report_revealed_secrets(struct incident_check *check, enum language 
         if (!at)
             continue;
         text_add_bytes(&TEXT(found), at, strlen(check->incident->secrets[i]));
-        fail(check, language, line, found, ERROR_INCIDENT_SECRET, check->incident->secrets[i],
-             NULL);
+        incident_fail_text(check, language, line, found, ERROR_INCIDENT_SECRET,
+                           check->incident->secrets[i], NULL);
     }
 }
 
@@ -168,10 +137,10 @@ static void check_secrets(struct incident_check *check, enum language language)
 
 void incident_check_texts(struct incident_check *check)
 {
-    for (unsigned i = 0; i < LANGUAGES; i++) {
-        enum language language = (enum language)i;
-        check_file(&check->check, &check->incident->text[language]);
-        check_sections(check, language);
+    char folder_name[256] = "";
+    content_short_name(check->check.folder, &TEXT(folder_name));
+    incident_check_form(check, &incident_form, folder_name, 0);
+    for (enum language language = 0; language < LANGUAGES; language++) {
         check_hints(check, language);
         check_mitigation_texts(check, language);
         check_section_numbers(check, language);

@@ -6,12 +6,6 @@
 
 #include <string.h>
 
-static void fail(struct incident_check *check, uint32_t line, const char *word,
-                 const struct error_code *id, const char *a, const char *b)
-{
-    check_fail(&check->check, incident_spot(check, line, word), id, a, b, NULL);
-}
-
 static uint32_t first_mitigation_line(const struct incident *incident)
 {
     return incident->mitigation_count ? incident->mitigations[0].line : 1;
@@ -40,21 +34,18 @@ static void check_required_lines(struct incident_check *check)
                 {"right", "2", correct_count >= 2}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (!rows[i].enough)
-            fail(check, first_mitigation_line(incident), NULL, ERROR_INCIDENT_LACKS, rows[i].name,
-                 rows[i].min_count);
+            incident_fail_world(check, first_mitigation_line(incident), NULL, ERROR_INCIDENT_LACKS,
+                                rows[i].name, rows[i].min_count);
 }
 
 /* Extracts the component that a command inspects, as in `tell NAME` or `print NAME.METRIC`. */
 static void inspected_component(const char *line, char component[NAME_BYTES])
 {
-    struct command command;
-    struct error error;
-    struct text text = {component, NAME_BYTES, 0, false};
-    text_clear(&text);
-    if (!language_split(&command, line, 0, &error))
-        return;
-    const char *target = command_word(&command, 1);
-    text_add_bytes(&text, target, strcspn(target, "."));
+    struct script_line parsed;
+    script_parse_line(&parsed, line);
+    const char *target = command_word(&parsed.whole, 1);
+    text_add_bytes(&(struct text){.at = component, .bytes = NAME_BYTES}, target,
+                   strcspn(target, "."));
 }
 
 static bool is_watched(const struct incident *incident, const char *command)
@@ -79,11 +70,12 @@ static void check_sign_commands(struct incident_check *check)
         inspected_component(incident->signs[i].command, i ? component : first);
         differ = differ || (i && strcmp(first, component) != 0);
         if (is_watched(incident, incident->signs[i].command))
-            fail(check, incident->signs[i].line, NULL, ERROR_INCIDENT_FIRST_SCREEN,
-                 incident->signs[i].command + 6, NULL);
+            incident_fail_world(check, incident->signs[i].line, NULL, ERROR_INCIDENT_FIRST_SCREEN,
+                                incident->signs[i].command + 6, NULL);
     }
     if (!differ)
-        fail(check, incident->signs[0].line, first, ERROR_INCIDENT_SAME_PART, first, NULL);
+        incident_fail_world(check, incident->signs[0].line, first, ERROR_INCIDENT_SAME_PART, first,
+                            NULL);
 }
 
 /* Checks that the correct mitigations do not all start with the same command, which would make
@@ -107,31 +99,24 @@ static void check_distinct_first_commands(struct incident_check *check)
             return;
     }
     if (correct_count > 1)
-        fail(check, first->line, NULL, ERROR_INCIDENT_SAME_BEGIN, first_commands[0], NULL);
+        incident_fail_world(check, first->line, NULL, ERROR_INCIDENT_SAME_BEGIN, first_commands[0],
+                            NULL);
 }
 
 /* Checks that no name contains a secret word, because names appear on every screen. */
 static void check_names_for_secrets(struct incident_check *check)
 {
     const struct incident *incident = check->incident;
-    uint32_t number = 1;
-    for (const char *line = incident->script; *line; number++) {
-        struct command command;
-        struct error error;
-        char source[COMMAND_BYTES * 2];
-        size_t bytes = strcspn(line, "\n");
-        text_add_bytes(&TEXT(source), line, bytes);
-        line += bytes + (line[bytes] == '\n');
-        if (!language_split(&command, source, number, &error))
-            continue;
-        const char *verb = command_word(&command, 0);
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = incident->script}; script_next(&cursor, &line);) {
+        const char *verb = command_word(&line.whole, 0);
         unsigned name_index = strcmp(verb, "add") == 0                   ? 2
                               : word_listed(verb, "machine world alert") ? 1
                                                                          : 0;
         for (uint32_t i = 0; name_index && i < incident->secret_count; i++)
-            if (strcasestr(command_word(&command, name_index), incident->secrets[i]))
-                fail(check, number, command_word(&command, name_index), ERROR_INCIDENT_SECRET,
-                     incident->secrets[i], NULL);
+            if (strcasestr(command_word(&line.whole, name_index), incident->secrets[i]))
+                incident_fail_world(check, line.number, command_word(&line.whole, name_index),
+                                    ERROR_INCIDENT_SECRET, incident->secrets[i], NULL);
     }
 }
 

@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/drills/sections.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/script.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/session/language/text_file.h"
@@ -18,7 +20,7 @@ static const char *const headings[] = {"page",  "service", "hints",   "ways",
                                        "cause", "changed", "sources", NULL};
 const struct lesson_form incident_form = {headings, ERROR_INCIDENT_PART, ERROR_INCIDENT_BEFORE,
                                           ERROR_INCIDENT_FRONT};
-static const char *const text_names[LANGUAGES] = {[LANGUAGE_EN] = "en.md", [LANGUAGE_KO] = "ko.md"};
+const char *const incident_file_names[INCIDENT_FILES] = {"world.lab", "en.md", "ko.md"};
 
 bool incident_fail(struct text *error_text, const char *path, const struct command *command,
                    const struct error *error, enum language language)
@@ -109,39 +111,65 @@ static void parse_hints_and_mitigations(struct incident *incident, enum language
 
 /* --- Loading and freeing ---------------------------------------------------------------------- */
 
+struct incident *incident_new(const char *path, const char *world)
+{
+    char name[PATH_BYTES + 16];
+    struct incident *incident = xcalloc(1, sizeof *incident);
+    snprintf(name, sizeof name, "%s/world.lab", path);
+    incident->path = xstrdup(name);
+    incident->world = xstrdup(world);
+    return incident;
+}
+
+bool incident_read_lines(const struct incident *incident, struct world_reader *reader,
+                         enum language language, struct text *error_text)
+{
+    char *source = xstrdup(incident->world), *rest = source;
+    bool ok = true;
+    for (uint32_t number = 1; ok && rest && *rest; number += reader->line_count) {
+        reader->offset = (size_t)(rest - source);
+        ok = reader->read_line(reader, language_next_line(&rest, &reader->line_count), number);
+    }
+    free(source);
+    if (!ok)
+        diagnose_paste_error_in_line(&reader->error, &reader->command, incident->world,
+                                     PASTED_WORLD);
+    return (ok && reader->finish(reader)) ||
+           incident_fail(error_text, incident->path, &reader->command, &reader->error, language);
+}
+
 struct incident *incident_read(const char *path, const struct incident_files *files,
                                enum language language, struct text *error_text)
 {
-    char name[PATH_BYTES + 16];
     if (script_runs(files->world, "login", NULL)) {
         struct error error;
         error_set(&error, ERROR_IS_DRILL, 0, path);
         error_add(error_text, &error, language);
         return NULL;
     }
-    struct incident *incident = incident_grow(NULL, 0, sizeof *incident);
-    snprintf(name, sizeof name, "%s/world.lab", path);
-    incident->path = xstrdup(name);
-    incident->world = xstrdup(files->world);
-    bool ok = incident_world_read(incident, language, error_text);
-    for (unsigned i = 0; ok && i < LANGUAGES; i++) {
-        snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
-        ok = lesson_text_read(&incident->text[i], name, files->text[i], &incident_form, language,
-                              error_text);
-        if (ok)
-            parse_hints_and_mitigations(incident, (enum language)i);
+    struct incident *incident = incident_new(path, files->world);
+    if (!incident_world_read(incident, language, error_text) ||
+        content_parse_texts(incident->text, &incident_form, path, files->text, language,
+                            error_text) < LANGUAGES) {
+        incident_close(incident);
+        return NULL;
     }
-    if (ok)
-        return incident;
-    incident_close(incident);
-    return NULL;
+    for (enum language i = 0; i < LANGUAGES; i++)
+        parse_hints_and_mitigations(incident, i);
+    return incident;
+}
+
+char **incident_file_at(struct incident_files *files, unsigned index)
+{
+    char **const contents[INCIDENT_FILES] = {&files->world, &files->text[LANGUAGE_EN],
+                                             &files->text[LANGUAGE_KO]};
+    return contents[index];
 }
 
 void incident_files_release(struct incident_files *files)
 {
-    free(files->world);
-    for (unsigned i = 0; i < LANGUAGES; i++)
-        free(files->text[i]);
+    for (unsigned i = 0; i < INCIDENT_FILES; i++)
+        free(*incident_file_at(files, i));
     memset(files, 0, sizeof *files);
 }
 
@@ -158,14 +186,12 @@ static bool report_file_error(const char *path, const struct error_code *id, str
 static bool read_incident_folder(const char *folder, struct incident_files *files,
                                  enum language language, struct text *error_text)
 {
-    const char *const file_names[] = {"world.lab", text_names[0], text_names[1]};
-    char **const to[] = {&files->world, &files->text[0], &files->text[1]};
-    for (unsigned i = 0; i < 3; i++) {
+    for (unsigned i = 0; i < INCIDENT_FILES; i++) {
         char path[PATH_BYTES + 16];
-        snprintf(path, sizeof path, "%s/%s", folder, file_names[i]);
+        snprintf(path, sizeof path, "%s/%s", folder, incident_file_names[i]);
         struct error error;
-        *to[i] = reading_file(path, NULL, &error);
-        if (!*to[i])
+        *incident_file_at(files, i) = reading_file(path, NULL, &error);
+        if (!*incident_file_at(files, i))
             return report_file_error(path, ERROR_INCIDENT_FILE, &error, language, error_text);
     }
     return true;
@@ -249,14 +275,5 @@ void incident_close(struct incident *incident)
 
 bool incident_is_folder(const char *path)
 {
-    char name[PATH_BYTES];
-    bool found = false;
-    for (unsigned i = 0; i < LANGUAGES && !found; i++) {
-        snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
-        struct error error;
-        char *source = reading_file(name, NULL, &error);
-        found = source && strstr(source, "\n## page") != NULL;
-        free(source);
-    }
-    return found;
+    return content_folder_has_heading(path, "\n## page");
 }

@@ -16,12 +16,6 @@
 #define MAX_SEAL_BYTES (4u << 20)
 
 static const char magic[] = SEALED;
-static const char *const names[] = {"world.lab", "en.md", "ko.md"};
-
-static char **file_at(struct incident_files *files, unsigned i)
-{
-    return i == 0 ? &files->world : &files->text[i == 1 ? LANGUAGE_EN : LANGUAGE_KO];
-}
 
 /* --- Sealing ---------------------------------------------------------------------------------- */
 
@@ -41,9 +35,9 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
     char *packed = NULL;
     size_t bytes = 0;
     FILE *memory = or_abort(open_memstream(&packed, &bytes));
-    for (unsigned i = 0; i < 3; i++) {
-        const char *contents = *file_at((struct incident_files *)files, i);
-        fprintf(memory, "%s %zu\n%s", names[i], strlen(contents), contents);
+    for (unsigned i = 0; i < INCIDENT_FILES; i++) {
+        const char *contents = *incident_file_at((struct incident_files *)files, i);
+        fprintf(memory, "%s %zu\n%s", incident_file_names[i], strlen(contents), contents);
     }
     if (fclose(memory) != 0)
         abort();
@@ -65,17 +59,17 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
 static bool unpack_sealed_files(const char *packed, size_t bytes, struct incident_files *files)
 {
     size_t at = 0;
-    for (unsigned i = 0; i < 3; i++) {
-        size_t name_length = strlen(names[i]);
+    for (unsigned i = 0; i < INCIDENT_FILES; i++) {
+        size_t name_length = strlen(incident_file_names[i]);
         const char *end = memchr(packed + at, '\n', bytes - at);
         if (!end || (size_t)(end - packed) < at + name_length + 2 ||
-            memcmp(packed + at, names[i], name_length) != 0)
+            memcmp(packed + at, incident_file_names[i], name_length) != 0)
             return false;
         size_t length = strtoull(packed + at + name_length, NULL, 10);
         at = (size_t)(end - packed) + 1;
         if (length > bytes - at || memchr(packed + at, 0, length))
             return false;
-        *file_at(files, i) = strndup(packed + at, length);
+        *incident_file_at(files, i) = strndup(packed + at, length);
         at += length;
     }
     return at == bytes;

@@ -18,6 +18,7 @@
 #include "lab/modes/on_call/rules/authoring.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/base/paths/content_paths.h"
+#include "lab/session/language/script.h"
 
 #define PATH_BYTES 4096
 #define SEEDS      2 /* The number of seeds to check before sealing. `outage check` tries more. */
@@ -68,7 +69,7 @@ static void append_file_stem(const char *path, struct text *name)
 static bool load_bare_world(const char *path, struct incident_files *files, enum language language)
 {
     char title[200] = "", front_matter[400];
-    struct command command;
+    struct script_line line;
     struct error error;
     bool has_alert = false;
     files->world = reading_file(path, NULL, &error);
@@ -76,14 +77,10 @@ static bool load_bare_world(const char *path, struct incident_files *files, enum
         batch_error(path, NULL, &error, language);
         return false;
     }
-    for (const char *at = files->world; *at; at += strcspn(at, "\n"), at += *at == '\n') {
-        char line[COMMAND_BYTES];
-        snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
-        if (!language_split(&command, line, 0, &error))
-            continue;
-        has_alert = has_alert || strcmp(command_word(&command, 0), "alert") == 0;
-        if (strcmp(command_word(&command, 0), "world") == 0)
-            snprintf(title, sizeof title, "%s", command_word(&command, 1));
+    for (struct script_cursor cursor = {.rest = files->world}; script_next(&cursor, &line);) {
+        has_alert = has_alert || script_line_is_plain(&line, "alert");
+        if (script_line_is_plain(&line, "world"))
+            snprintf(title, sizeof title, "%s", command_word(&line.command, 1));
     }
     if (!has_alert)
         return fail(path, ERROR_SEAL_NO_ALERT, NULL, language) == STATUS_HELD;
@@ -166,10 +163,9 @@ static bool write_extracted_file(const char *folder, const char *name, const cha
 /* Removes a partially extracted incident. */
 static void remove_partial_folder(const char *folder)
 {
-    static const char *const names[] = {"world.lab", "en.md", "ko.md"};
     char path[PATH_BYTES];
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        snprintf(path, sizeof path, "%s/%s", folder, names[i]);
+    for (unsigned i = 0; i < INCIDENT_FILES; i++) {
+        snprintf(path, sizeof path, "%s/%s", folder, incident_file_names[i]);
         unlink(path);
     }
     rmdir(folder);
@@ -198,11 +194,11 @@ int open_command(int argc, char **argv, enum language language)
     bool created = mkdir(folder, 0777) == 0;
     if (!created)
         fail(folder, ERROR_NO_OUTPUT_FILE, strerror(errno), language);
-    else if (!write_extracted_file(folder, "world.lab", files.world, language) ||
-             !write_extracted_file(folder, "en.md", files.text[LANGUAGE_EN], language) ||
-             !write_extracted_file(folder, "ko.md", files.text[LANGUAGE_KO], language)) {
-        remove_partial_folder(folder);
-        created = false;
+    for (unsigned i = 0; created && i < INCIDENT_FILES; i++) {
+        created = write_extracted_file(folder, incident_file_names[i], *incident_file_at(&files, i),
+                                       language);
+        if (!created)
+            remove_partial_folder(folder);
     }
     incident_files_release(&files);
     return created ? batch_flush(STATUS_HELD, language) : STATUS_WRONG;

@@ -10,13 +10,12 @@
 #include <string.h>
 
 #include "lab/session/language/commands.h"
-#include "lab/session/language/pasted.h"
 #include "sim/engine/need.h"
 
 struct world_parser {
+    struct world_reader reader;
     struct incident *incident;
-    struct command command; /* The current line. */
-    struct error error;
+    struct text script;
     uint64_t offset_ns; /* The simulated time since the first variant. */
     /* The `right_line` line, which is resolved after the variants have been parsed. */
     struct command right_line;
@@ -24,7 +23,7 @@ struct world_parser {
 
 static const char *word(const struct world_parser *parser, unsigned i)
 {
-    return command_word(&parser->command, i);
+    return command_word(&parser->reader.command, i);
 }
 
 /* --- Author-only lines ------------------------------------------------------------------------ */
@@ -33,12 +32,12 @@ static const char *word(const struct world_parser *parser, unsigned i)
 static bool read_goal_limit(struct world_parser *parser, unsigned at, enum unit unit, int64_t *max)
 {
     const char *comparison = word(parser, at);
-    if (!language_number(word(parser, at + 1), unit, max, &parser->error)) {
-        parser->error.word = (uint16_t)(at + 1);
+    if (!language_number(word(parser, at + 1), unit, max, &parser->reader.error)) {
+        parser->reader.error.word = (uint16_t)(at + 1);
         return false;
     }
     return strcmp(comparison, "<=") == 0 || (strcmp(comparison, "==") == 0 && *max == 0) ||
-           error_set(&parser->error, ERROR_NOT_A_CHOICE, (uint16_t)at, comparison, "<=");
+           error_set(&parser->reader.error, ERROR_NOT_A_CHOICE, (uint16_t)at, comparison, "<=");
 }
 
 static char *join_words_from(const struct command *command, unsigned from)
@@ -55,10 +54,10 @@ static bool add_goal(struct world_parser *parser, struct incident_goal *goal,
 {
     if (*count == INCIDENT_GOALS) {
         free(goal->condition);
-        return error_set(&parser->error, ERROR_LESSON_MOST, 0, "goal", "32");
+        return error_set(&parser->reader.error, ERROR_LESSON_MOST, 0, "goal", "32");
     }
     goal->index = *count;
-    goal->line = parser->command.line;
+    goal->line = parser->reader.command.line;
     *goals = incident_grow(*goals, *count, sizeof *goal);
     (*goals)[(*count)++] = *goal;
     return true;
@@ -72,28 +71,28 @@ static bool read_goal(struct world_parser *parser)
     } rows[INCIDENT_LOSSES] = {
         {"acked_lost", UNIT_COUNT}, {"failed", UNIT_COUNT}, {"dark", UNIT_DURATION}};
     struct incident *incident = parser->incident;
-    unsigned at = parser->command.words[1].quoted ? 2 : 1;
+    unsigned at = parser->reader.command.words[1].quoted ? 2 : 1;
     const char *metric = word(parser, at), *dot = strrchr(metric, '.');
     struct incident_goal goal = {0};
     unsigned loss = 0;
     while (loss < INCIDENT_LOSSES && (!dot || strcmp(dot + 1, rows[loss].name) != 0))
         loss++;
     bool in_all = loss == INCIDENT_LOST && strcmp(word(parser, at + 3), "in-all") == 0;
-    const bool is_lasting = loss == INCIDENT_LOSSES && parser->command.count == at + 4 &&
+    const bool is_lasting = loss == INCIDENT_LOSSES && parser->reader.command.count == at + 4 &&
                             strcmp(word(parser, at + 3), "lasting") == 0;
-    parser->command.count = (uint16_t)(parser->command.count - is_lasting);
-    if (!need_count(&parser->command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
-                    &parser->error))
+    parser->reader.command.count = (uint16_t)(parser->reader.command.count - is_lasting);
+    if (!need_count(&parser->reader.command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
+                    &parser->reader.error))
         return false;
     incident->counts_earlier_losses = incident->counts_earlier_losses || in_all;
     if (loss == INCIDENT_LOSSES && dot && strncmp(metric, "world.", 6) != 0) {
-        goal.condition = join_words_from(&parser->command, at);
+        goal.condition = join_words_from(&parser->reader.command, at);
         if (is_lasting)
             return add_goal(parser, &goal, &incident->lasting_goals, &incident->lasting_goal_count);
         return add_goal(parser, &goal, &incident->goals, &incident->goal_count);
     }
     if (loss == INCIDENT_LOSSES || strlen(metric) >= sizeof incident->loss_metrics[0])
-        return error_set(&parser->error, ERROR_INCIDENT_GOAL, (uint16_t)at, metric);
+        return error_set(&parser->reader.error, ERROR_INCIDENT_GOAL, (uint16_t)at, metric);
     goal.loss = (enum incident_loss)loss;
     if (!read_goal_limit(parser, at + 1, rows[loss].unit, &goal.max))
         return false;
@@ -104,24 +103,22 @@ static bool read_goal(struct world_parser *parser)
 static bool read_sign(struct world_parser *parser)
 {
     struct incident *incident = parser->incident;
-    if (!need_count(&parser->command, 3, COMMAND_WORDS, "sign \"WORD\" COMMAND", &parser->error))
-        return false;
     incident->signs = incident_grow(incident->signs, incident->sign_count, sizeof *incident->signs);
     struct incident_sign *sign = &incident->signs[incident->sign_count++];
-    sign->line = parser->command.line;
+    sign->line = parser->reader.command.line;
     sign->word = strdup(word(parser, 1));
-    sign->command = join_words_from(&parser->command, 2);
+    sign->command = join_words_from(&parser->reader.command, 2);
     return true;
 }
 
 static bool read_takes(struct world_parser *parser)
 {
     struct incident *incident = parser->incident;
-    struct incident_delay delay = {.line = parser->command.line};
-    if (!need_count(&parser->command, 3, COMMAND_WORDS, "takes D COMMAND", &parser->error) ||
-        !need_value(&parser->command, 1, UNIT_DURATION, NULL, &delay.time_ns, &parser->error))
+    struct incident_delay delay = {.line = parser->reader.command.line};
+    if (!need_value(&parser->reader.command, 1, UNIT_DURATION, NULL, &delay.time_ns,
+                    &parser->reader.error))
         return false;
-    command_tail(&delay.prefix, &parser->command, 2);
+    command_tail(&delay.prefix, &parser->reader.command, 2);
     incident->delays = incident_grow(incident->delays, incident->delay_count, sizeof delay);
     incident->delays[incident->delay_count++] = delay;
     return true;
@@ -130,7 +127,7 @@ static bool read_takes(struct world_parser *parser)
 static bool read_secret(struct world_parser *parser)
 {
     struct incident *incident = parser->incident;
-    for (unsigned i = 1; i < parser->command.count; i++) {
+    for (unsigned i = 1; i < parser->reader.command.count; i++) {
         incident->secrets =
             incident_grow(incident->secrets, incident->secret_count, sizeof *incident->secrets);
         incident->secrets[incident->secret_count++] = strdup(word(parser, i));
@@ -141,45 +138,44 @@ static bool read_secret(struct world_parser *parser)
 /* Saves the line for later, because the variants that it names are defined further down. */
 static bool read_right(struct world_parser *parser)
 {
-    parser->right_line = parser->command;
-    return true;
-}
-
-static bool read_nothing(struct world_parser *parser)
-{
-    (void)parser;
+    parser->right_line = parser->reader.command;
     return true;
 }
 
 /* The lines that are removed from the learner's script, because they are for authors or reveal
- * the outcome. */
-static const struct {
-    const char *name;
+ * the outcome. They may stand anywhere, and those without a function are only skipped. */
+static const struct author_line {
+    const char *keyword, *usage;
+    unsigned min_words;
     bool (*read)(struct world_parser *parser);
-} rows[] = {{"goal", read_goal},     {"sign", read_sign},      {"takes", read_takes},
-            {"secret", read_secret}, {"right", read_right},    {"expect", read_nothing},
-            {"print", read_nothing}, {"report", read_nothing}, {"show", read_nothing}};
+} author_lines[] = {{"goal", "", 1, read_goal},
+                    {"sign", "sign \"WORD\" COMMAND", 3, read_sign},
+                    {"takes", "takes D COMMAND", 3, read_takes},
+                    {"secret", "", 1, read_secret},
+                    {"right", "", 1, read_right},
+                    {.keyword = "expect"},
+                    {.keyword = "print"},
+                    {.keyword = "report"},
+                    {.keyword = "show"},
+                    {0}};
 
 /* --- The learner's script --------------------------------------------------------------------- */
 
 /* Handles a line before the first variant. The fault is the commands between `mark fault` and
  * the next `run`, and the last `run` ends with the page. */
-static bool read_learner_line(struct world_parser *parser, struct text *script)
+static bool read_learner_line(struct world_parser *parser)
 {
     struct incident *incident = parser->incident;
     const char *name = word(parser, 0);
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (strcmp(name, rows[i].name) == 0)
-            return rows[i].read(parser);
     if (strcmp(name, "mark") == 0 && strcmp(word(parser, 1), "fault") == 0) {
-        incident->fault_line = parser->command.line;
+        incident->fault_line = parser->reader.command.line;
         return true;
     }
     if (strcmp(name, "run") == 0)
-        incident->page_line = parser->command.line;
+        incident->page_line = parser->reader.command.line;
     if (strcmp(name, "seed") == 0)
         incident->seed = strtoull(word(parser, 1), NULL, 10);
-    language_join(script, &parser->command);
+    language_join(&parser->script, &parser->reader.command);
     return true;
 }
 
@@ -206,15 +202,16 @@ static bool add_mitigation_step(struct world_parser *parser, struct incident_mit
     if (row && !(row->flags & COMMAND_CHANGES))
         return true; /* Skip commands that only inspect the system. */
     if (strcmp(word(parser, from), "at") == 0)
-        return error_set(&parser->error, ERROR_INCIDENT_AT, (uint16_t)from, NULL);
+        return error_set(&parser->reader.error, ERROR_INCIDENT_AT, (uint16_t)from, NULL);
     if (strcmp(word(parser, from), "after") == 0) {
-        if (!need_value(&parser->command, from + 1, UNIT_DURATION, NULL, &delay_ns, &parser->error))
+        if (!need_value(&parser->reader.command, from + 1, UNIT_DURATION, NULL, &delay_ns,
+                        &parser->reader.error))
             return false;
         from += 2;
     }
     step.after_ns += delay_ns;
-    command_tail(&step.command, &parser->command, from);
-    step.command.line = parser->command.line;
+    command_tail(&step.command, &parser->reader.command, from);
+    step.command.line = parser->reader.command.line;
     mitigation->steps = incident_grow(mitigation->steps, mitigation->step_count, sizeof step);
     uint32_t i = mitigation->step_count++;
     /* Sort by time, then by file order. */
@@ -227,14 +224,15 @@ static bool add_mitigation_step(struct world_parser *parser, struct incident_mit
 static bool begin_mitigation(struct world_parser *parser)
 {
     struct incident *incident = parser->incident;
-    if (!need_count(&parser->command, 2, COMMAND_WORDS, "variant NAME [COMMAND]", &parser->error))
+    if (!need_count(&parser->reader.command, 2, COMMAND_WORDS, "variant NAME [COMMAND]",
+                    &parser->reader.error))
         return false;
     incident->mitigations = incident_grow(incident->mitigations, incident->mitigation_count,
                                           sizeof *incident->mitigations);
     struct incident_mitigation *mitigation = &incident->mitigations[incident->mitigation_count++];
     text_add(&TEXT(mitigation->name), word(parser, 1));
-    mitigation->line = parser->command.line;
-    return parser->command.count == 2 || add_mitigation_step(parser, mitigation, 2);
+    mitigation->line = parser->reader.command.line;
+    return parser->reader.command.count == 2 || add_mitigation_step(parser, mitigation, 2);
 }
 
 static bool read_mitigation_line(struct world_parser *parser)
@@ -243,15 +241,13 @@ static bool read_mitigation_line(struct world_parser *parser)
     const char *name = word(parser, 0);
     size_t bytes = strlen(name);
     uint64_t length_ns;
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (strcmp(name, rows[i].name) == 0)
-            return rows[i].read(parser);
     if (strcmp(name, "variant") == 0)
         return begin_mitigation(parser);
     if (strcmp(name, "run") == 0) {
         if (strcmp(word(parser, 1), "until") == 0)
-            return error_set(&parser->error, ERROR_INCIDENT_UNTIL, 1, NULL);
-        if (!need_value(&parser->command, 1, UNIT_DURATION, NULL, &length_ns, &parser->error))
+            return error_set(&parser->reader.error, ERROR_INCIDENT_UNTIL, 1, NULL);
+        if (!need_value(&parser->reader.command, 1, UNIT_DURATION, NULL, &length_ns,
+                        &parser->reader.error))
             return false;
         parser->offset_ns += length_ns;
         return true;
@@ -286,13 +282,13 @@ static void remove_investigation_time(struct incident *incident, uint64_t length
 
 static bool mark_correct_mitigations(struct world_parser *parser)
 {
-    parser->command = parser->right_line;
+    parser->reader.command = parser->right_line;
     for (unsigned i = 1; i < parser->right_line.count; i++) {
         const char *name = word(parser, i);
         struct incident_mitigation *mitigation =
             find_mitigation(parser->incident, name, strlen(name));
         if (!mitigation)
-            return error_set(&parser->error, ERROR_INCIDENT_NO_WAY, (uint16_t)i, name);
+            return error_set(&parser->reader.error, ERROR_INCIDENT_NO_WAY, (uint16_t)i, name);
         mitigation->is_correct = true;
     }
     return true;
@@ -300,47 +296,46 @@ static bool mark_correct_mitigations(struct world_parser *parser)
 
 /* --- Parsing the file ------------------------------------------------------------------------- */
 
-static bool read_world_line(struct world_parser *parser, const char *at, size_t bytes,
-                            uint32_t number, struct text *script)
+static bool read_world_command(struct world_parser *parser)
 {
-    char line[COMMAND_BYTES * 2];
-    text_add_bytes(&TEXT(line), at, bytes);
-    if (!language_split(&parser->command, line, number, &parser->error))
-        return false;
-    if (parser->command.count == 0)
-        return true;
+    for (const struct author_line *row = author_lines; row->keyword; row++)
+        if (strcmp(word(parser, 0), row->keyword) == 0)
+            return !row->read || (need_count(&parser->reader.command, row->min_words, COMMAND_WORDS,
+                                             row->usage, &parser->reader.error) &&
+                                  row->read(parser));
     if (parser->incident->mitigation_count || strcmp(word(parser, 0), "variant") == 0)
         return read_mitigation_line(parser);
-    return read_learner_line(parser, script);
+    return read_learner_line(parser);
+}
+
+static bool read_world_line(struct world_reader *reader, char *line, uint32_t number)
+{
+    struct world_parser *parser = (struct world_parser *)reader;
+    if (!language_split(&reader->command, line, number, &reader->error) ||
+        (reader->command.count && !read_world_command(parser)))
+        return false;
+    text_add_repeated(&parser->script, '\n', reader->line_count);
+    return true;
+}
+
+static bool finish_mitigations(struct world_reader *reader)
+{
+    struct world_parser *parser = (struct world_parser *)reader;
+    remove_investigation_time(parser->incident, parser->offset_ns);
+    return mark_correct_mitigations(parser);
 }
 
 bool incident_world_read(struct incident *incident, enum language language, struct text *error_text)
 {
     static const char *const default_metrics[INCIDENT_LOSSES] = {"world.acked_lost", "world.failed",
                                                                  "world.dark"};
-    struct world_parser parser = {.incident = incident};
     size_t size = strlen(incident->world) * 2 + 2; /* Quoting may make words longer. */
-    struct text script = {xmalloc(size), size, 0, false};
-    uint32_t number = 1;
-    text_clear(&script);
-    incident->script = script.at;
+    incident->script = xcalloc(size, 1);
+    struct world_parser parser = {
+        .reader = {.read_line = read_world_line, .finish = finish_mitigations},
+        .incident = incident,
+        .script = {.at = incident->script, .bytes = size}};
     for (unsigned i = 0; i < INCIDENT_LOSSES; i++)
         strcpy(incident->loss_metrics[i], default_metrics[i]);
-    for (const char *at = incident->world; *at;) {
-        size_t bytes = language_line_bytes(at);
-        uint32_t count = language_line_count(at, bytes);
-        if (!read_world_line(&parser, at, bytes, number, &script)) {
-            diagnose_paste_error_in_line(&parser.error, &parser.command, incident->world,
-                                         PASTED_WORLD);
-            return incident_fail(error_text, incident->path, &parser.command, &parser.error,
-                                 language);
-        }
-        text_add_repeated(&script, '\n', count);
-        number += count;
-        at += bytes + (at[bytes] == '\n');
-    }
-    remove_investigation_time(incident, parser.offset_ns);
-    if (!mark_correct_mitigations(&parser))
-        return incident_fail(error_text, incident->path, &parser.command, &parser.error, language);
-    return true;
+    return incident_read_lines(incident, &parser.reader, language, error_text);
 }

@@ -1,6 +1,6 @@
 /* Implements `outage check` for a drill: its texts, its variants, and finishing with Enter alone.
  */
-#include "lab/course/lesson/check.h"
+#include "lab/modes/on_call/rules/check.h"
 
 #include <string.h>
 
@@ -48,11 +48,6 @@ static void drill_check_block(struct check *check, const struct drill *drill,
         check_fail(check, spot, ERROR_LESSON_LONG, title + 2, NULL, NULL);
 }
 
-static bool drill_needs_section(const struct drill *drill, enum drill_section section)
-{
-    return !(drill_get_behavior(drill)->optional_sections >> section & 1);
-}
-
 static void drill_check_symptom_labels(struct check *check, const struct drill *drill,
                                        const struct lesson_text *text)
 {
@@ -97,17 +92,9 @@ static void drill_check_question(struct check *check, const struct lesson_text *
 static void drill_check_text(struct check *check, const struct drill *drill, enum language language)
 {
     const struct lesson_text *text = &drill->incident->text[language];
-    const char *id = text->front[FRONT_ID].words ? text->front[FRONT_ID].words : "";
-    struct spot front = spot_text(text, text->front[FRONT_ID].line, NULL);
-    if (strcmp(id, drill->about.id) != 0)
-        check_fail(check, front, ERROR_LESSON_ID, id, drill->about.id, NULL);
-    for (enum drill_section section = 0; section < DRILL_SECTIONS; section++) {
-        if (!text->block_count[section] && drill_needs_section(drill, section))
-            check_fail(check, front, ERROR_INCIDENT_EMPTY, drill_form.headings[section], NULL,
-                       NULL);
+    for (enum drill_section section = 0; section < DRILL_SECTIONS; section++)
         for (uint32_t i = 0; i < text->block_count[section]; i++)
             drill_check_block(check, drill, language, section, &text->blocks[section][i]);
-    }
 
     if (drill->about.type->hides_cause)
         drill_check_symptom_labels(check, drill, text);
@@ -265,21 +252,26 @@ static void drill_check_runs(struct check *check, struct drill *drill, uint64_t 
 uint32_t drill_check(const char *folder, unsigned seeds, enum language language,
                      void (*report)(void *user, const char *line), void *user)
 {
-    struct check check = {.folder = folder, .language = language, .report = report, .user = user};
-    struct drill *drill = drill_open_for_check(&check, 0);
+    struct incident_check content = {
+        .check = {.folder = folder, .language = language, .report = report, .user = user}};
+    struct check *check = &content.check;
+    struct drill *drill = drill_open_for_check(check, 0);
     if (!drill)
-        return check.failed;
+        return check->failed;
+    content.incident = drill->incident;
     const struct drill_rule *solution = drill_find_rule(drill, DRILL_VARIANT, "solution");
-    for (unsigned seed = 0; seed < seeds && !check.failed; seed++)
-        drill_check_runs(&check, drill, seed);
+    for (unsigned seed = 0; seed < seeds && !check->failed; seed++)
+        drill_check_runs(check, drill, seed);
     if (!solution || !solution->has_option)
-        check_fail(&check, drill_spot(drill, drill->rules), ERROR_DRILL_MISSING,
+        check_fail(check, drill_spot(drill, drill->rules), ERROR_DRILL_MISSING,
                    "variant solution passes", NULL, NULL);
     for (const struct drill_rule *rule = drill->rules; seeds && rule->kind; rule++)
         if (rule->kind == DRILL_MISTAKE && !rule->is_included && !drill_has_seen(drill, rule->name))
-            check_fail(&check, drill_spot(drill, rule), ERROR_DRILL_UNSEEN, rule->name, NULL, NULL);
+            check_fail(check, drill_spot(drill, rule), ERROR_DRILL_UNSEEN, rule->name, NULL, NULL);
+    incident_check_form(&content, &drill_form, drill->about.id,
+                        drill_get_behavior(drill)->optional_sections);
     for (enum language i = 0; i < LANGUAGES; i++)
-        drill_check_text(&check, drill, i);
+        drill_check_text(check, drill, i);
     drill_close(drill);
-    return check.failed;
+    return check->failed;
 }

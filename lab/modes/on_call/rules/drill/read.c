@@ -6,9 +6,8 @@
 #include "sim/engine/need.h"
 
 struct drill_parser {
+    struct world_reader reader;
     struct drill *drill;
-    struct command command;
-    struct error error;
     enum drill_rule_kind parent; /* The last rule that does not belong to another one. */
     uint32_t step_count;
     bool is_in_include;
@@ -50,9 +49,9 @@ const struct drill_rule *drill_find_rule(const struct drill *drill, enum drill_r
 static bool drill_add_rule(struct drill_parser *parser, struct drill_rule rule)
 {
     struct drill *drill = parser->drill;
-    const struct command *command = &parser->command;
+    const struct command *command = &parser->reader.command;
     if (drill->rule_count == DRILL_RULES_MAX)
-        return error_set(&parser->error, ERROR_LESSON_MOST, 0, "world.lab",
+        return error_set(&parser->reader.error, ERROR_LESSON_MOST, 0, "world.lab",
                          GROUPED(DRILL_RULES_MAX));
     rule.is_included = parser->is_in_include;
     rule.words = xmalloc((size_t)command_packed_bytes(command->count, command->used));
@@ -78,26 +77,27 @@ static bool drill_is_name_taken(const struct drill *drill, enum drill_rule_kind 
 static bool drill_check_traffic(struct drill_parser *parser)
 {
     if (parser->drill->traffic)
-        return error_set(&parser->error, ERROR_LESSON_TWICE, 0, "traffic");
-    if (parser->command.count > DRILL_CLIENTS_MAX + 1)
-        return error_set(&parser->error, ERROR_LESSON_MOST, 0, "traffic",
+        return error_set(&parser->reader.error, ERROR_LESSON_TWICE, 0, "traffic");
+    if (parser->reader.command.count > DRILL_CLIENTS_MAX + 1)
+        return error_set(&parser->reader.error, ERROR_LESSON_MOST, 0, "traffic",
                          GROUPED(DRILL_CLIENTS_MAX));
     return true;
 }
 
 static bool drill_check_limit(struct drill_parser *parser)
 {
-    const struct command *command = &parser->command;
+    const struct command *command = &parser->reader.command;
     const char *name = command_word(command, 1);
     const enum drill_total total = drill_find_total(name);
     if (!parser->drill->traffic)
-        return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "allow", "traffic");
+        return error_set(&parser->reader.error, ERROR_DRILL_PLACE, 0, "allow", "traffic");
     if (total == DRILL_ACKED || total == DRILL_TOTALS)
-        return error_set(&parser->error, ERROR_NOT_A_CHOICE, 1, name, "lost|failed|downtime");
+        return error_set(&parser->reader.error, ERROR_NOT_A_CHOICE, 1, name,
+                         "lost|failed|downtime");
 
     return command_word(command, 2)[0] == '{' ||
            need_value(command, 2, drill_total_types[total].unit, NULL, &(uint64_t){0},
-                      &parser->error);
+                      &parser->reader.error);
 }
 
 /* What belongs below a mistake may also follow a goal or a remark. */
@@ -111,8 +111,8 @@ static bool drill_fits_parent(const struct drill_parser *parser, enum drill_rule
 static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind kind)
 {
     const struct drill_syntax *syntax = &drill_syntaxes[kind];
-    const struct command *command = &parser->command;
-    struct error *error = &parser->error;
+    const struct command *command = &parser->reader.command;
+    struct error *error = &parser->reader.error;
     const char *name = command_word(command, kind != DRILL_TEST),
                *option = command_word(command, 2);
     struct drill_rule rule = {.kind = kind,
@@ -149,7 +149,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
 /* Reads `run D`, `wait`, `wait D` or `wait D until CONDITION`. */
 static bool drill_read_wait(struct drill_parser *parser, struct drill_rule *rule)
 {
-    const struct command *command = &parser->command;
+    const struct command *command = &parser->reader.command;
     unsigned at = rule->action + 1;
     bool has_condition = !rule->action && strcmp(command_word(command, 2), "until") == 0;
     if (has_condition) {
@@ -157,20 +157,20 @@ static bool drill_read_wait(struct drill_parser *parser, struct drill_rule *rule
         rule->condition_end = command->count;
     }
     if (!need_count(command, has_condition ? 4 : at, has_condition ? COMMAND_WORDS : at + 1,
-                    "wait [D [until CONDITION]]", &parser->error))
+                    "wait [D [until CONDITION]]", &parser->reader.error))
         return false;
     if (at < command->count &&
-        !need_value(command, at, UNIT_DURATION, NULL, &rule->duration_ns, &parser->error))
+        !need_value(command, at, UNIT_DURATION, NULL, &rule->duration_ns, &parser->reader.error))
         return false;
     return rule->duration_ns <= DRILL_WAIT_MAX_NS ||
-           error_set(&parser->error, ERROR_OUT_OF_RANGE, (uint16_t)at, command_word(command, at),
-                     "0s", "10min");
+           error_set(&parser->reader.error, ERROR_OUT_OF_RANGE, (uint16_t)at,
+                     command_word(command, at), "0s", "10min");
 }
 
 static bool drill_read_action(struct drill_parser *parser)
 {
-    const struct command *command = &parser->command;
-    struct error *error = &parser->error;
+    const struct command *command = &parser->reader.command;
+    struct error *error = &parser->reader.error;
     struct drill_rule rule = {.kind = DRILL_ACTION};
     if (parser->drill->rule_count && parser->parent != DRILL_EVENT && parser->parent != DRILL_TEST)
         return error_set(error, ERROR_NOT_A_CHOICE, 0, command_word(command, 0),
@@ -208,13 +208,13 @@ static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t nu
 /* The included lines take the number of this one, so that an error has a place in world.lab. */
 static bool drill_read_include(struct drill_parser *parser, uint32_t number)
 {
-    if (!need_count(&parser->command, 2, 2, "include FOLDER/NAME", &parser->error))
+    if (!need_count(&parser->reader.command, 2, 2, "include FOLDER/NAME", &parser->reader.error))
         return false;
     if (parser->is_in_include)
-        return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "include", "login");
+        return error_set(&parser->reader.error, ERROR_DRILL_PLACE, 0, "include", "login");
 
-    char *rules =
-        drill_shared_read(parser->drill, command_word(&parser->command, 1), &parser->error);
+    char *rules = drill_shared_read(parser->drill, command_word(&parser->reader.command, 1),
+                                    &parser->reader.error);
     bool ok = rules != NULL;
     parser->is_in_include = true;
     for (char *rest = rules; ok && rest;)
@@ -233,27 +233,28 @@ static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t nu
         previous = drill->rules[drill->rule_count - 1].kind;
     char *first = line + strspn(line, " \t"), *end = first + strcspn(first, " ");
     if (previous && *first != '#' && *end && end[-1] == '$') {
-        parser->command = (struct command){.line = number};
+        parser->reader.command = (struct command){.line = number};
         if (strlen(first) >= LINE_MAX_BYTES)
-            return error_set(&parser->error, ERROR_LESSON_LONG, 0, "$");
+            return error_set(&parser->reader.error, ERROR_LESSON_LONG, 0, "$");
         if (previous != DRILL_CASE && previous != DRILL_MISTAKE && parser->parent != DRILL_VARIANT)
-            return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "$", "case|mistake|variant");
+            return error_set(&parser->reader.error, ERROR_DRILL_PLACE, 0, "$",
+                             "case|mistake|variant");
         end[-1] = end[strcspn(end, "\r")] = 0;
         for (size_t bytes = strlen(end); bytes && strchr(" \t", end[bytes - 1]);)
             end[--bytes] = 0;
-        command_of(&parser->command, first, end + strspn(end, " "), (const char *)NULL);
-        parser->command.line = number;
+        command_of(&parser->reader.command, first, end + strspn(end, " "), (const char *)NULL);
+        parser->reader.command.line = number;
         return drill_add_rule(parser, (struct drill_rule){.kind = DRILL_SHELL});
     }
-    if (!language_split(&parser->command, line, number, &parser->error))
+    if (!language_split(&parser->reader.command, line, number, &parser->reader.error))
         return false;
-    for (unsigned i = 0; parser->is_in_include && i < parser->command.count; i++)
-        parser->command.words[i].column = 1;
+    for (unsigned i = 0; parser->is_in_include && i < parser->reader.command.count; i++)
+        parser->reader.command.words[i].column = 1;
 
-    const char *keyword = command_word(&parser->command, 0);
+    const char *keyword = command_word(&parser->reader.command, 0);
     if (!previous && word_listed(keyword, "define include step test variant"))
-        return error_set(&parser->error, ERROR_DRILL_PLACE, 0, keyword, "login");
-    if (!parser->command.count || (!previous && strcmp(keyword, "login") != 0))
+        return error_set(&parser->reader.error, ERROR_DRILL_PLACE, 0, keyword, "login");
+    if (!parser->reader.command.count || (!previous && strcmp(keyword, "login") != 0))
         return true;
     if (strcmp(keyword, "include") == 0)
         return drill_read_include(parser, number);
@@ -273,37 +274,40 @@ static bool drill_has_default_symptom(const struct drill *drill)
     return is_unconditional;
 }
 
-static bool drill_is_complete(struct drill_parser *parser)
+static bool drill_is_complete(struct world_reader *reader)
 {
+    struct drill_parser *parser = (struct drill_parser *)reader;
     static const enum drill_rule_kind required[] = {DRILL_STEP, DRILL_TEST, DRILL_GOAL};
     for (size_t i = 0; i < sizeof required / sizeof *required; i++)
         if (!drill_find_rule(parser->drill, required[i], NULL))
-            return error_set(&parser->error, ERROR_DRILL_MISSING, 0,
+            return error_set(&parser->reader.error, ERROR_DRILL_MISSING, 0,
                              drill_syntaxes[required[i]].usage);
     if (parser->drill->about.type->hides_cause && !drill_has_default_symptom(parser->drill))
-        return error_set(&parser->error, ERROR_DRILL_MISSING, 0, "symptom served");
+        return error_set(&parser->reader.error, ERROR_DRILL_MISSING, 0, "symptom served");
     for (const struct drill_rule *rule = parser->drill->rules; rule->kind; rule++)
         if (rule->kind == DRILL_CASE && rule[1].kind != DRILL_SHELL) {
-            command_unpack(&parser->command, rule->words);
-            return error_set(&parser->error, ERROR_DRILL_MISSING, 0, "$ COMMAND");
+            command_unpack(&parser->reader.command, rule->words);
+            return error_set(&parser->reader.error, ERROR_DRILL_MISSING, 0, "$ COMMAND");
         }
     return true;
 }
 
+/* The script that builds the world ends at the first rule. */
+static bool drill_read_world_line(struct world_reader *reader, char *line, uint32_t number)
+{
+    struct drill_parser *parser = (struct drill_parser *)reader;
+    struct incident *incident = parser->drill->incident;
+    const bool ok = drill_read_line(parser, line, number);
+    if (parser->drill->rule_count && !incident->script)
+        incident->script = xstrndup(incident->world, reader->offset);
+    return ok;
+}
+
 bool drill_read_world(struct drill *drill, enum language language, struct text *error_text)
 {
-    struct incident *incident = drill->incident;
-    struct drill_parser parser = {.drill = drill};
-    char *source = xstrdup(incident->world), *rest = source;
-    bool ok = true;
+    struct drill_parser parser = {
+        .reader = {.read_line = drill_read_world_line, .finish = drill_is_complete},
+        .drill = drill};
     drill->rules = xcalloc(DRILL_RULES_MAX + 1, sizeof *drill->rules);
-    for (uint32_t number = 1, count = 0; ok && rest; number += count) {
-        char *line = language_next_line(&rest, &count);
-        ok = drill_read_line(&parser, line, number);
-        if (drill->rule_count && !incident->script)
-            incident->script = xstrndup(incident->world, (size_t)(line - source));
-    }
-    free(source);
-    return (ok && drill_is_complete(&parser)) ||
-           incident_fail(error_text, incident->path, &parser.command, &parser.error, language);
+    return incident_read_lines(drill->incident, &parser.reader, language, error_text);
 }

@@ -1,22 +1,14 @@
 /* Reads a drill's folder, and looks up the items of its texts. */
-#include <stdio.h>
-
-#include "lab/base/files/alloc.h"
-#include "lab/base/paths/content_paths.h"
 #include "lab/modes/on_call/rules/drill/state.h"
 #include "lab/modes/on_call/rules/reading.h"
 
 struct incident *drill_read_folder(const char *folder, struct drill_listing *about,
                                    enum language language, struct text *error_text)
 {
-    char path[CONTENT_PATH_BYTES + 16];
     struct incident_files files;
     if (!incident_files_read(folder, &files, language, error_text))
         return NULL;
-    struct incident *incident = xcalloc(1, sizeof *incident);
-    snprintf(path, sizeof path, "%s/world.lab", folder);
-    incident->path = xstrdup(path);
-    incident->world = xstrdup(files.world);
+    struct incident *incident = incident_new(folder, files.world);
     if (!drill_read_texts(incident->text, about, folder, files.text, language, error_text)) {
         incident_close(incident);
         incident = NULL;

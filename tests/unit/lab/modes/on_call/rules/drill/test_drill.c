@@ -335,7 +335,7 @@ static void assert_check_reports(const char *rules, const char *expected)
         FILE *file = fopen(paths[i], "w");
         assert_non_null(file);
         if (i)
-            fputs("---\ntitle: A\n---\n## captions\n- ready: Ready.\n", file);
+            fputs("---\ntitle: A\n---\n## captions\n- ready: [Ready](missing.md).\n", file);
         else
             fprintf(file,
                     "machine m\nadd store r on m\nrun 1s\nlogin m\nstep s r.keys > 0\ntest\ngoal g "
@@ -378,6 +378,7 @@ static void the_check_names_each_problem_with_its_position(void **state)
         {"variant v fails\n$ emacs x", ":9:1: the console refuses"},
         {"variant v fails\n$ redis-cli ping\nsign OK", ":10:1: `sign` does not hold"},
         {"mistake x r.keys > 5", ":8:1: no variant makes the mistake `x`"},
+        {"", "`missing.md`"},
         {"", ":4:1: Enter alone does not finish"},
         {"", "ko.md:4:1: a line is missing; add `- g: ...`"}};
     (void)state;
