@@ -82,7 +82,7 @@ static bool miss_applies(const struct subject *subject, uint32_t block)
     const bool keeps_scenario = trial->shortcut == SHORTCUT_NONE ||
                                 trial->shortcut == SHORTCUT_UNSERVED ||
                                 trial->shortcut == SHORTCUT_REQUIREMENT;
-    return is_confirmed && keeps_scenario && !trial->error.id && !trial->cheat[0];
+    return is_confirmed && keeps_scenario && !trial->error.id && !trial->cheat.reason;
 }
 
 /* Returns the goal's first `miss` that applies, or NULL. Goals are the first columns, so their
@@ -206,7 +206,7 @@ static bool is_shortcut_shown(const struct subject *subject)
     /* A command that interferes with the scenario is the cause of the scenario's error. */
     if (trial->error.id)
         return trial->shortcut == SHORTCUT_SCENARIO || trial->shortcut == SHORTCUT_TIMING;
-    if (!trial->cheat[0] && trial->shortcut == SHORTCUT_NONE)
+    if (!trial->cheat.reason && trial->shortcut == SHORTCUT_NONE)
         return false;
     return first_missed(subject) < 0 || trial->shortcut == trial->false_alarm;
 }

@@ -142,8 +142,8 @@ void fix_add_shortcut(struct text *out, const struct model *model, const struct 
 {
     const enum language language = model->language;
     const struct work_count *work = workload_find_count(trial, trial->culprit);
-    if (trial->cheat[0])
-        cheats_explain(out, &trial->eased, language);
+    if (trial->cheat.reason)
+        cheats_explain(out, &trial->cheat, language);
     else if (trial->shortcut == SHORTCUT_REQUIREMENT || trial->shortcut == SHORTCUT_FOLLOW_UP)
         shortcut_add_requirement(out, model, trial);
     else if (trial->shortcut == SHORTCUT_UNSERVED && work)

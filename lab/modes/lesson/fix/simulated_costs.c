@@ -139,10 +139,8 @@ bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
         simulated_costs_read_options(&search);
         is_found = simulated_costs_search(&search, commands);
     }
-    if (is_found) {
-        trial->eased = search.check.cheat;
-        text_add(&TEXT(trial->cheat), trial->eased.component);
-    }
+    if (is_found)
+        trial->cheat = search.check.cheat;
 
     free(commands);
     session_close(search.fastest);

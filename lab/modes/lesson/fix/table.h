@@ -190,9 +190,8 @@ struct trial {
     char skipped_step[FIX_NAME_BYTES];    /* The step that SHORTCUT_OPTIONAL is about. */
     char similar_command[FIX_NAME_BYTES]; /* An option's command that SHORTCUT_UNJUDGED cites. */
     struct broken_requirement broken;
-    uint32_t true_whens;        /* One bit for each `when` line that holds. */
-    char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
-    struct cheat eased;
+    uint32_t true_whens; /* One bit for each `when` line that holds. */
+    struct cheat cheat;
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t

@@ -198,7 +198,7 @@ static void assert_explained(struct lab *lab)
     bool misses_goal = !meets_every_goal(table, trial);
     fix_commentary(&TEXT(commentary), &lab->model, table, trial);
     if (!trial_has_result(trial) || trial->error.id ||
-        (misses_goal || trial->cheat[0] || trial->shortcut != SHORTCUT_NONE) !=
+        (misses_goal || trial->cheat.reason || trial->shortcut != SHORTCUT_NONE) !=
             (trial->state == TRIAL_FAILED) ||
         strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
@@ -280,9 +280,9 @@ static unsigned check_listed_fixes(struct lab *lab, unsigned *total)
         const struct trial *row = fix_run_stored_commands(&lab->model);
         assert_explained(lab);
         const char *verdict = row->state == TRIAL_PASSED ? "passes" : "fails";
-        if (row->state == TRIAL_FAILED && row->cheat[0] && strcmp(expected, "cheats") == 0)
+        if (row->state == TRIAL_FAILED && row->cheat.reason && strcmp(expected, "cheats") == 0)
             verdict = "cheats";
-        if (row->shortcut != SHORTCUT_NONE && !row->cheat[0] &&
+        if (row->shortcut != SHORTCUT_NONE && !row->cheat.reason &&
             meets_every_goal(table_of(lab), row))
             verdict = row->shortcut == SHORTCUT_MEASUREMENT ? "hides" : "skips";
         if (strcmp(expected, verdict) != 0)
