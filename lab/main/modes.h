@@ -9,7 +9,6 @@
 #include "lab/modes/home/mode.h"
 #include "lab/modes/lesson/mode.h"
 #include "lab/modes/meeting/mode.h"
-#include "lab/modes/on_call/drill/mode.h"
 #include "lab/modes/on_call/mode.h"
 #include "lab/modes/sandbox/mode.h"
 #include "lab/modes/search/mode.h"

@@ -17,7 +17,7 @@ const struct screen *const screens[] = {
     /* Any world. */
     &world_screen, &event_log_screen, &menu_screen, &found_screen, &search_entry, &passage_screen,
     /* On call. */
-    &incident_list_screen, &phone_screen, &call_screen, &retro_screen, &drill_screen,
+    &incident_list_screen, &drill_briefing_screen, &drill_retro_screen, &drill_screen,
     &drill_result_screen, &drill_question_screen, &drill_ending_screen,
     /* Analyses. */
     &project_screen, &spof_report_screen, &limit_screen,

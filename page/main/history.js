@@ -31,9 +31,8 @@ function takeReplaceToken() {
 }
 
 /** @param {import('./state.js').State} state */
-function record({address, place, screen, isRunning}) {
-  // No address opens an incident's console, so that screen has refused Back and needs its entry again.
-  const isArrival = shown === undefined && screen !== 'call';
+function record({address, place, isRunning}) {
+  const isArrival = shown === undefined;
   if (address === shown) return;
   const staysInPlace = shown !== undefined && place === shownPlace;
   if (staysInPlace && isRunning && !takeReplaceToken()) return; // A later frame tries again.

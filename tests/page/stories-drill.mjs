@@ -90,17 +90,20 @@ export default {
     assert.match(await tab.exported(), /topic="drill" subject="logins-fail-again"/);
   },
 
-  async 'on call: a phone has the layout of a drill, and Back does not ask for Esc'({open, profile}) {
+  async 'on call: a phone has the layout of a drill, and a reload keeps the work'({open, profile}) {
     const tab = await open('#list=on-call', await profile(TALL_PHONE));
     await tab.waitForState(({screen}) => screen === 'calls');
     await tab.page.evaluate(() => (location.hash = '#error-pages'));
     await tab.waitForState(({screen}) => screen !== 'calls');
-    await until(async () => (await readState(tab)).screen === 'call' || void (await tab.press('Enter')), () => tab.text());
+    await until(async () => (await readState(tab)).screen === 'drill' || void (await tab.press('Enter')), () => tab.text());
     assert.ok((await readState(tab)).isPhoneLayout);
     await tapWords(tab, 'Show a hint');
     await tab.shows('Hint:');
+    await tab.stored();
+    await tab.page.reload();
+    await tab.shows('Hint:');
     await tab.page.goBack();
-    await tab.shows('Press Back again');
+    await tab.waitForState(({screen}) => screen === 'calls');
   },
 
   async 'drill: a finger turns on the AOF at 390x844, copies one step, and the pass is stored'({open, profile}) {

@@ -1,15 +1,117 @@
-/* Implements `outage on-call`, which lists the incidents or plays one. */
-#include <stdio.h>
+/* Implements `outage drill` and `outage on-call`, which list their content or play it. */
+#include <stdlib.h>
+#include <string.h>
 
-#include "lab/modes/on_call/drill/mode.h"
-#include "lab/modes/on_call/advanced/on_call.h"
-#include "lab/tui/term/wall_clock.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
-#include "lab/modes/on_call/rules/drill/drill.h"
+#include "lab/cli/manual.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
+#include "lab/modes/on_call/drill/plain.h"
 #include "lab/modes/on_call/mode.h"
 #include "lab/modes/on_call/rules/play/incident_list.h"
-#include "lab/modes/on_call/advanced/plain_on_call.h"
+#include "lab/progress/progress.h"
+#include "lab/tui/term/wall_clock.h"
+
+struct drill_request {
+    enum language language;
+    struct lab_options screen;
+    bool is_plain;
+    struct json json; /* Its file is NULL without --json. */
+    const char *variant;
+};
+
+static void drill_print_list(struct drill_request *request)
+{
+    static struct drill_listing drills[DRILLS_MAX];
+    uint32_t count = drill_list(drills, DRILLS_MAX);
+    struct json *json = &request->json;
+    if (!json->file) {
+        for (uint32_t i = 0; i < count; i++)
+            if (drills[i].type->group == DRILL_GROUP_JOBS)
+                printf("%-10s %s\n", PRINTABLE(drills[i].id),
+                       PRINTABLE(drills[i].title[request->language]));
+        return;
+    }
+    json_open(json, NULL, '{');
+    json_open(json, "drills", '[');
+    for (uint32_t i = 0; i < count; i++) {
+        char error[DRILL_TEXT_BYTES];
+        struct drill *drill = drill_open(
+            drills[i].id, &(struct oncall_options){.language = request->language}, &TEXT(error));
+        json_open(json, NULL, '{');
+        json_string(json, "id", drills[i].id);
+        json_string(json, "title", drills[i].title[request->language]);
+        json_bool(json, "incident", drills[i].type->group == DRILL_GROUP_INCIDENTS);
+        if (drill)
+            drill_write_variants(json, drill);
+        else
+            json_string(json, "error", error);
+        json_close(json, '}');
+        drill_close(drill);
+    }
+    json_close(json, ']');
+    json_close(json, '}');
+}
+
+static bool drill_take_option(void *user, const struct manual_row *option, const char *value)
+{
+    struct drill_request *request = user;
+    if (option->letter == 'j')
+        request->json.file = stdout;
+    if (option->letter == 'v')
+        request->variant = value;
+    request->is_plain = true;
+    return true;
+}
+
+static void drill_store_pass(const struct drill *drill, enum language language)
+{
+    struct progress *progress = progress_open(NULL, wall_ms());
+    progress_drill_pass(progress, drill_about(drill)->id, drill_used_hints(drill), wall_ms());
+    progress_print_words(progress, language);
+    progress_close(progress);
+}
+
+int drill_command(int argc, char **argv, const struct launcher *launcher)
+{
+    const enum language language = launcher->options.language;
+    char error[DRILL_TEXT_BYTES];
+    struct drill_request request = {.language = language, .screen = launcher_get_options(launcher)};
+    request.is_plain = request.screen.plain;
+    int first = batch_options("drill", argc, argv,
+                              &(struct option_taker){language, drill_take_option, &request});
+    if (!first)
+        return STATUS_WRONG;
+    if (first == argc && request.variant)
+        return batch_usage("", "drill", language);
+    if (first == argc) {
+        drill_print_list(&request);
+        return batch_flush(STATUS_HELD, language);
+    }
+    struct drill *drill =
+        drill_open(argv[first], &(struct oncall_options){.language = language}, &TEXT(error));
+    if (!drill) {
+        fprintf(stderr, "outage: %s\n", PRINTABLE(error));
+        return STATUS_WRONG;
+    }
+    int status = STATUS_HELD;
+    if (request.variant && !drill_has_variant(drill, request.variant))
+        status = batch_misuse(ERROR_DRILL_VARIANT, request.variant, NULL, "drill", language);
+    else if (request.is_plain &&
+             !plain_drill_run(drill, language, request.variant, request.json.file != NULL))
+        status = STATUS_FAILED;
+    else if (request.is_plain && !request.variant && !request.json.file &&
+             !strchr(argv[first], '/'))
+        drill_store_pass(drill, language);
+    drill_close(drill);
+    if (request.is_plain)
+        return batch_flush(status, language);
+    char *folder = drill_find(argv[first]);
+    request.screen.file = folder;
+    status = launcher->run(&request.screen);
+    free(folder);
+    return status;
+}
 
 #define LISTED_INCIDENTS_MAX 64
 
@@ -32,32 +134,7 @@ static int print_incident_list(enum language language)
 
 static bool open_requested_incident(struct model *model, const void *name)
 {
-    return on_call_open(model, name);
-}
-
-int on_call_play_plain(const char *name, uint64_t seed, enum language language)
-{
-    char why[1024];
-    struct text text = TEXT(why);
-    struct error error;
-    struct incident *incident = oncall_find(name, language, &text);
-    if (!incident) {
-        fprintf(stderr, "outage: %s\n", why);
-        return STATUS_WRONG;
-    }
-
-    const struct oncall_options options = {.language = language, .seed = seed};
-    struct oncall *oncall = drill_console(drill_open_incident(incident, &options, &error));
-    if (!oncall) {
-        batch_error(name, NULL, &error, language);
-        return STATUS_WRONG;
-    }
-
-    const struct plain_player player = {language, progress_open(NULL, wall_ms()), wall_ms};
-    int status = plain_on_call_run(oncall, &player);
-    drill_close(drill_of(oncall));
-    progress_close(player.progress);
-    return batch_flush(status, language);
+    return advanced_open(model, name, 0);
 }
 
 int on_call_command(int argc, char **argv, const struct launcher *launcher)
@@ -81,5 +158,5 @@ int on_call_command(int argc, char **argv, const struct launcher *launcher)
         screen.request = name;
         return launcher->run(&screen);
     }
-    return on_call_play_plain(name, 0, language);
+    return plain_incident_run(name, 0, language);
 }

@@ -196,6 +196,9 @@ static void console_page_draw_buttons(const struct console_page *page, const str
             button.columns = console_page_measure_phone_button(at, count);
         if (canvas->phone || column + ui_button_width(canvas, &button) > area.column + area.columns)
             button.label = at->phone_label;
+        if (!canvas->phone &&
+            column + ui_button_width(canvas, &button) > area.column + area.columns)
+            break;
         end = ui_button(canvas, area.row + padded, column, &button);
         if (!at->is_disabled)
             canvas_spot(canvas, area.row, column, area.rows, end - column,

@@ -12,7 +12,7 @@
 #include "lab/modes/on_call/rules/play/on_call.h"
 
 #define CONSOLE_PAGE_STEPS   8
-#define CONSOLE_PAGE_BUTTONS 2
+#define CONSOLE_PAGE_BUTTONS 3
 
 /* Draws a part of the page from the top of the area, and returns the number of rows that it used.
  */

@@ -56,12 +56,6 @@ int drill_screen_draw_caption(const struct model *model, struct canvas *canvas, 
     return console_page_draw_caption(&caption, canvas, area);
 }
 
-int drill_screen_draw_picture(const struct model *model, struct canvas *canvas, struct rect area)
-{
-    const struct drill_view *view = drill_view_of(model);
-    return drill_view_get_layout(view)->draw_picture(view, canvas, area);
-}
-
 static void drill_view_list_steps(struct console_page *page, const struct drill *drill)
 {
     page->step_count = ui_min((int)drill_step_count(drill), CONSOLE_PAGE_STEPS);
@@ -122,7 +116,7 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
     struct drill_page_texts texts;
     struct console_page page = {.header = drill_view_make_header(model, canvas, &texts),
                                 .caption = drill_view_make_caption(view),
-                                .draw_picture = drill_screen_draw_picture,
+                                .draw_picture = drill_view_get_layout(view)->draw_picture,
                                 .console = drill_console(view->drill),
                                 .scroll = &view->scroll,
                                 .complete = drill_view_list_completions,

@@ -1,8 +1,8 @@
-/* The parts of the screen that differ between a guided drill and an incident. */
+/* The parts of the screen that differ between a guided drill and the two kinds of incident. */
 #include "lab/modes/on_call/drill/screen.h"
 
-#include "lab/modes/on_call/console/console_page.h"
 #include "lab/modes/on_call/console/incident_picture.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 
 static struct console_button drill_view_make_undo_button(const struct model *model,
                                                          const char *label)
@@ -36,15 +36,16 @@ static void drill_view_append_step_number(struct text *to, const struct drill *d
                 drill_step_count(drill));
 }
 
-static void drill_view_read_scene(struct drill_view *view)
+static void drill_view_read_scene(struct model *model)
 {
+    struct drill_view *view = drill_view_of(model);
+    view->scene.language = model->language;
     scene_read(&view->scene, drill_world(view->drill));
 }
 
-static int drill_view_draw_scene(const struct drill_view *view, struct canvas *canvas,
-                                 struct rect area)
+static int drill_view_draw_scene(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    return scene_draw(&view->scene, canvas, area);
+    return scene_draw(&drill_view_of(model)->scene, canvas, area);
 }
 
 static void drill_view_describe_guided(struct console_page *page, const struct model *model,
@@ -84,15 +85,16 @@ static void drill_view_append_clock_state(struct text *to, const struct drill *d
         text_add(to, tr(language, "the clock waits for you", "시간은 멈춰 있습니다"));
 }
 
-static void drill_view_read_findings(struct drill_view *view)
+static void drill_view_read_findings(struct model *model)
 {
+    struct drill_view *view = drill_view_of(model);
     diagnosis_describe_picture(view->drill, &view->picture);
 }
 
-static int drill_view_draw_findings(const struct drill_view *view, struct canvas *canvas,
+static int drill_view_draw_findings(const struct model *model, struct canvas *canvas,
                                     struct rect area)
 {
-    return incident_picture_draw(&view->picture, canvas, area);
+    return incident_picture_draw(&drill_view_of(model)->picture, canvas, area);
 }
 
 static void drill_view_describe_incident(struct console_page *page, const struct model *model,
@@ -113,6 +115,18 @@ static void drill_view_describe_incident(struct console_page *page, const struct
             drill_busy(view->drill) || drill_verdict(view->drill) == DRILL_PASSED};
 }
 
+/* --- An advanced incident --------------------------------------------------------------------- */
+
+static void drill_view_describe_advanced(struct console_page *page, const struct model *model,
+                                         struct drill_page_texts *texts)
+{
+    (void)texts;
+    if (model->screen == &drill_screen && model->columns >= CANVAS_PHONE_COLUMNS)
+        page->buttons[2] =
+            drill_view_make_undo_button(model, tr(model->language, "Take back", "되돌리기"));
+    advanced_complete_page(page, model);
+}
+
 /* --- The table -------------------------------------------------------------------------------- */
 
 static const struct drill_layout drill_layouts[DRILL_TYPES] = {
@@ -120,25 +134,38 @@ static const struct drill_layout drill_layouts[DRILL_TYPES] = {
         {
             .make_header = drill_view_make_guided_header,
             .append_progress = drill_view_append_step_number,
-            .read_picture = drill_view_read_scene,
+            .update = drill_view_read_scene,
             .draw_picture = drill_view_draw_scene,
             .is_animated = true,
             .complete_page = drill_view_describe_guided,
             .test_label = {{"Test your work", "장애로 검증하기"}},
             .ending_label = {{"See the checklist", "체크리스트 보기"}},
+            .field = &drill_console_field,
             .ending_screen = &drill_result_screen,
         },
     [DRILL_TYPE_INCIDENT] =
         {
             .make_header = drill_view_make_incident_header,
             .append_progress = drill_view_append_clock_state,
-            .read_picture = drill_view_read_findings,
+            .update = drill_view_read_findings,
             .draw_picture = drill_view_draw_findings,
             .is_animated = false,
             .complete_page = drill_view_describe_incident,
             .test_label = {{"Test my repair", "복구 검증하기"}},
             .ending_label = {{"Name the cause", "원인 고르기"}},
+            .field = &drill_console_field,
             .ending_screen = &drill_question_screen,
+        },
+    [DRILL_TYPE_ADVANCED] =
+        {
+            .make_header = drill_view_make_incident_header,
+            .append_progress = advanced_append_clock,
+            .update = advanced_update,
+            .draw_picture = advanced_draw_picture,
+            .complete_page = drill_view_describe_advanced,
+            .field = &drill_group_field,
+            .ending_screen = &drill_retro_screen,
+            .is_large = true,
         },
 };
 

@@ -1,4 +1,5 @@
-/* Plays a drill from standard input or from one of its variants, and prints text or JSON. */
+/* Plays a drill or an incident from standard input or from one of its variants, and prints text or
+ * JSON. */
 #include "lab/modes/on_call/drill/plain.h"
 
 #include <stdlib.h>
@@ -13,19 +14,6 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 #include "lab/tui/term/stdin_reader.h"
-
-struct drill_player {
-    struct drill *drill;
-    enum language language;
-    bool is_interactive;
-    struct json json; /* Its file is NULL unless JSON is written. */
-    const char *variant;
-    uint32_t line_count;
-    /* These record what has been printed. */
-    uint32_t entry_count, done_steps, verdict_count;
-    const char *caption;
-    enum drill_verdict verdict;
-};
 
 static void drill_print_prompt(const char *host, const char *prompt)
 {
@@ -64,8 +52,17 @@ static void drill_print_verdict(const struct drill_player *player)
     advice_release(&runbook);
 }
 
-static void drill_print_title(const struct drill_listing *about, enum language language)
+void plain_drill_print_clock(uint64_t time_ns)
 {
+    char clock[32];
+    clock_add(&TEXT(clock), time_ns, 0);
+    printf("%s  ", clock);
+}
+
+static void drill_print_title(struct drill_player *player)
+{
+    const struct drill_listing *about = drill_about(player->drill);
+    const enum language language = player->language;
     printf(tr(language,
               "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
               "ends the drill.\n",
@@ -73,8 +70,10 @@ static void drill_print_title(const struct drill_listing *about, enum language l
            PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
 }
 
-static void drill_print_incident_title(const struct drill_listing *about, enum language language)
+static void drill_print_incident_title(struct drill_player *player)
 {
+    const struct drill_listing *about = drill_about(player->drill);
+    const enum language language = player->language;
     printf(tr(language,
               "On call: %s\nEnter gives a hint, `help` lists the commands, and `quit` ends the "
               "incident.\n",
@@ -82,15 +81,33 @@ static void drill_print_incident_title(const struct drill_listing *about, enum l
            PRINTABLE(about->title[language]));
 }
 
+static void drill_print_state(struct drill_player *player);
+static bool drill_end_with_question(struct drill_player *player);
+
 static const struct drill_printer {
-    void (*print_title)(const struct drill_listing *about, enum language language);
+    void (*begin)(struct drill_player *player);
+    void (*print_state)(struct drill_player *player);         /* After each line's output. */
     void (*print_verdict)(const struct drill_player *player); /* NULL if the caption has it. */
+    void (*print_status)(struct drill_player *player); /* If NULL, Enter gives a hint instead. */
+    bool (*end)(struct drill_player *player);          /* Returns true for a retry. May be NULL. */
     bool lists_steps_first; /* Otherwise a step appears only when it changes. */
+    bool tests_at_end;      /* The end of the input stands for `wait` and `test`. */
+    bool shows_clock;       /* Each message has its time. */
 } drill_printers[DRILL_TYPES] = {
-    [DRILL_TYPE_GUIDED] = {.print_title = drill_print_title,
+    [DRILL_TYPE_GUIDED] = {.begin = drill_print_title,
+                           .print_state = drill_print_state,
                            .print_verdict = drill_print_verdict,
-                           .lists_steps_first = true},
-    [DRILL_TYPE_INCIDENT] = {.print_title = drill_print_incident_title},
+                           .lists_steps_first = true,
+                           .tests_at_end = true},
+    [DRILL_TYPE_INCIDENT] = {.begin = drill_print_incident_title,
+                             .print_state = drill_print_state,
+                             .end = drill_end_with_question,
+                             .tests_at_end = true},
+    [DRILL_TYPE_ADVANCED] = {.begin = plain_incident_begin,
+                             .print_state = plain_incident_print_state,
+                             .print_status = plain_incident_print_status,
+                             .end = plain_incident_end,
+                             .shows_clock = true},
 };
 
 static const struct drill_printer *drill_get_printer(const struct drill *drill)
@@ -98,20 +115,12 @@ static const struct drill_printer *drill_get_printer(const struct drill *drill)
     return &drill_printers[drill_about(drill)->type->id];
 }
 
-/* Prints the new output, and the steps, the caption and the verdict if they have changed. */
-static void drill_print_changes(struct drill_player *player)
+/* Prints the steps, the caption and the verdict if they have changed. */
+static void drill_print_state(struct drill_player *player)
 {
     const struct drill *drill = player->drill;
     const struct drill_printer *printer = drill_get_printer(drill);
     struct drill_caption caption;
-    while (player->entry_count < oncall_entry_count(drill_console(drill))) {
-        struct oncall_entry entry = oncall_entry(drill_console(drill), player->entry_count++);
-        if (entry.kind == ONCALL_TYPED && player->is_interactive)
-            continue;
-        if (entry.kind == ONCALL_TYPED)
-            drill_print_prompt(entry.host, entry.prompt);
-        drill_print_text(entry.text);
-    }
     uint32_t done_steps = 0;
     for (uint32_t i = 0; i < drill_step_count(drill); i++) {
         struct drill_step step = drill_step(drill, i);
@@ -133,6 +142,26 @@ static void drill_print_changes(struct drill_player *player)
         if (printer->print_verdict)
             printer->print_verdict(player);
     }
+}
+
+static void drill_print_changes(struct drill_player *player)
+{
+    const struct oncall *console = drill_console(player->drill);
+    const struct drill_printer *printer = drill_get_printer(player->drill);
+    while (player->entry_count < oncall_entry_count(console)) {
+        const struct oncall_entry entry = oncall_entry(console, player->entry_count++);
+        if ((entry.kind == ONCALL_TYPED || entry.kind == ONCALL_NOTE) && player->is_interactive)
+            continue;
+        if (entry.kind == ONCALL_TYPED)
+            drill_print_prompt(entry.host, entry.prompt);
+        else if (entry.kind == ONCALL_NOTE)
+            fputs("# ", stdout);
+        else if (printer->shows_clock && entry.kind != ONCALL_OUTPUT &&
+                 entry.kind != ONCALL_REJECTED)
+            plain_drill_print_clock(entry.at_ns);
+        drill_print_text(entry.text);
+    }
+    printer->print_state(player);
 }
 
 static void drill_play_line(struct drill_player *player, const char *line)
@@ -164,7 +193,12 @@ static bool drill_read_input(struct drill_player *player, struct text *line, con
         return false;
     if (!shell->reader.is_incomplete)
         trim_input_line(line->at);
-    return !lab_is_quit_command(line->at) || *shell_prompt(shell) || strcmp(line->at, "exit") == 0;
+    if (!*shell_prompt(shell) && strcmp(line->at, "?") == 0)
+        text_add(&(struct text){line->at, line->bytes, 0, false}, "help");
+
+    /* These words may only leave a program or a host. */
+    return !lab_is_quit_command(line->at) || *shell_prompt(shell) ||
+           (*shell->host && strcmp(line->at, "exit") == 0);
 }
 
 static bool drill_awaits_answer(const struct drill_player *player)
@@ -200,28 +234,45 @@ static void drill_ask_cause(const struct drill_player *player)
         drill_print_text(answer.feedback);
 }
 
-static void drill_print_ending(const struct drill_player *player)
+static bool drill_end_with_question(struct drill_player *player)
 {
+    if (!drill_awaits_answer(player))
+        return false;
+
+    drill_ask_cause(player);
     for (enum diagnosis_part part = 0; part < DIAGNOSIS_PARTS; part++) {
         char text[4 * DRILL_TEXT_BYTES];
         diagnosis_append_part(&TEXT_CLEARED(text), player->drill, part);
         printf("\n%s\n", diagnosis_part_types[part].heading.in[player->language]);
         drill_print_text(text);
     }
+    return false;
+}
+
+static bool drill_has_ended(const struct drill_player *player)
+{
+    return player->has_quit || drill_awaits_answer(player) ||
+           oncall_stage(drill_console(player->drill)) >= ONCALL_RETROSPECTIVE;
 }
 
 static void drill_play_input(struct drill_player *player)
 {
+    const struct drill_printer *printer = drill_get_printer(player->drill);
+    const struct oncall *console = drill_console(player->drill);
     char line[COMMAND_BYTES], offer[DRILL_TEXT_BYTES] = "";
-    while (!drill_awaits_answer(player) && drill_read_input(player, &TEXT_CLEARED(line), offer)) {
-        if (line[0] || offer[0] || oncall_is_command_incomplete(drill_console(player->drill))) {
+    while (!drill_has_ended(player) && drill_read_input(player, &TEXT_CLEARED(line), offer)) {
+        if (line[0] || offer[0] || oncall_is_command_incomplete(console) ||
+            oncall_prompt_state(console) != ONCALL_PROMPT_COMMAND) {
             drill_play_line(player, line[0] ? line : offer);
             offer[0] = 0;
             continue;
         }
         if (drill_verdict(player->drill) == DRILL_PASSED)
             break;
-        drill_press_enter(player->drill, &TEXT(offer));
+        if (printer->print_status)
+            printer->print_status(player);
+        else
+            drill_press_enter(player->drill, &TEXT(offer));
         if (!player->json.file)
             drill_print_changes(player);
     }
@@ -229,7 +280,7 @@ static void drill_play_input(struct drill_player *player)
     player->is_interactive = false;
     if (drill_discard_incomplete(player->drill) && !player->json.file)
         drill_print_changes(player);
-    if (drill_needs_test(player->drill)) {
+    if (printer->tests_at_end && drill_needs_test(player->drill)) {
         drill_play_line(player, "wait");
         drill_play_line(player, "test");
     }
@@ -252,15 +303,14 @@ bool plain_drill_run(struct drill *drill, enum language language, const char *va
         drill_write_result(json, player->drill);
         json_close(json, '}');
     } else {
-        player->is_interactive = !player->variant && isatty(STDIN_FILENO);
-        drill_get_printer(drill)->print_title(about, language);
-        drill_print_changes(player);
-        drill_play_input(player);
-    }
-
-    if (!json->file && drill_awaits_answer(player)) {
-        drill_ask_cause(player);
-        drill_print_ending(player);
+        const struct drill_printer *printer = drill_get_printer(drill);
+        do {
+            player->is_interactive = !variant && isatty(STDIN_FILENO);
+            player->entry_count = 0;
+            printer->begin(player);
+            drill_print_changes(player);
+            drill_play_input(player);
+        } while (printer->end && printer->end(player));
     }
     return drill_verdict(player->drill) == DRILL_PASSED;
 }

@@ -1,4 +1,4 @@
-/* Opens a drill, runs its clock, and handles the keys of its console. */
+/* Opens a drill or an incident, runs its clock, and handles the keys of its console. */
 #include "lab/modes/on_call/drill/screen.h"
 
 #include <stdlib.h>
@@ -11,9 +11,12 @@
 #include "lab/app/input/update.h"
 #include "lab/app/open/open.h"
 #include "lab/course/path/path.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "lab/modes/on_call/drill/plain.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
+#include "lab/modes/on_call/rules/play/shared_results.h"
 #include "lab/session/shell.h"
+#include "lab/tui/term/host.h"
 
 /* --- Lines and time --------------------------------------------------------------------------- */
 
@@ -58,16 +61,22 @@ void drill_view_update(struct model *model)
     if (entry_count != view->entry_count)
         view->scroll = 0;
     view->entry_count = entry_count;
-    view->scene.language = model->language;
-    drill_view_get_layout(view)->read_picture(view);
     drill_caption(view->drill, &view->caption);
+    drill_view_get_layout(view)->update(model);
     if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
         home_mark_drill_passed(model, (uint32_t)view->index, drill_used_hints(view->drill));
     drill_storage_save(model);
     model->redraw = true;
 }
 
-static void drill_view_submit_field(struct model *model)
+/* An empty line may belong to a here-document, or skip a question. */
+static bool drill_view_takes_empty_line(const struct drill_view *view)
+{
+    return session_shell(drill_session(view->drill))->reader.is_in_document ||
+           oncall_prompt_state(drill_console(view->drill)) != ONCALL_PROMPT_COMMAND;
+}
+
+void drill_view_submit_field(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     struct field *field = &model->field;
@@ -80,22 +89,46 @@ static void drill_view_submit_field(struct model *model)
         return;
     }
 
-    /* An empty line may belong to a here-document. */
     const bool is_blank = !field->text[strspn(field->text, " ")];
-    if (!is_blank || used || oncall_is_command_incomplete(drill_console(view->drill)))
+    if (!is_blank || used || drill_view_takes_empty_line(view) ||
+        oncall_is_command_incomplete(drill_console(view->drill)))
         text_printf(&(struct text){view->queue, sizeof view->queue, used, false}, "%s\n",
                     field->text);
-    if (!is_blank)
+    if (!is_blank && !advanced_has_selected_prediction(model))
         prompt_history_append(model, field->text);
     field_clear(field);
-    view->has_warned = false;
+    view->has_warned = view->picker.is_choosing = false;
+    view->picker.first_choice = 0;
     drill_view_update(model);
+}
+
+/* The time before the page, stored work and the other responses are simulated at full speed. */
+static bool drill_view_has_work(const struct model *model)
+{
+    const struct drill_view *view = drill_view_of(model);
+    if (model->screen == &drill_retro_screen)
+        return !view->retro.is_complete;
+    return model->screen == &drill_briefing_screen && drill_is_clock_running(view->drill);
+}
+
+static bool drill_view_work(struct model *model)
+{
+    if (!drill_view_has_work(model))
+        return false;
+
+    if (model->screen == &drill_retro_screen) {
+        retro_simulate(model);
+    } else {
+        drill_advance(drill_view_of(model)->drill, 0);
+        drill_view_update(model);
+    }
+    return drill_view_has_work(model);
 }
 
 static bool drill_view_moves(const struct model *model)
 {
     if (model->screen != &drill_screen)
-        return false;
+        return drill_view_has_work(model);
 
     const struct drill_view *view = drill_view_of(model);
     return view->is_running || (!model->reduces_motion && drill_view_get_layout(view)->is_animated);
@@ -131,10 +164,12 @@ static void drill_view_press_enter(struct model *model)
     if (!model->field.used && !oncall_is_command_incomplete(drill_console(view->drill)) &&
         drill_next_enter(view->drill) == DRILL_ENTER_WAIT)
         field_set(&model->field, "wait");
-    if (model->field.used || session_shell(drill_session(view->drill))->reader.is_in_document) {
+    if (model->field.used || drill_view_takes_empty_line(view)) {
         drill_view_submit_field(model);
         return;
     }
+    if (drill_busy(view->drill) && drill_view_get_layout(view)->is_large)
+        return;
     if (drill_busy(view->drill))
         drill_advance_until_ready(view->drill);
     else if (oncall_is_command_incomplete(drill_console(view->drill)))
@@ -153,6 +188,7 @@ static void drill_view_interrupt(struct model *model)
 {
     drill_view_of(model)->queue[0] = 0;
     field_clear(&model->field);
+    drill_chat_clear(drill_view_of(model)->drill);
     drill_cancel(drill_view_of(model)->drill);
     drill_view_update(model);
 }
@@ -163,10 +199,34 @@ static void drill_view_clear(struct model *model)
     model->clear = true;
 }
 
-static void drill_view_click_button(struct model *model, int32_t item)
+/* Opens the latest output on the whole screen, because the console shows only a few lines. */
+static void drill_view_expand_output(struct model *model)
 {
-    static const char *const commands[] = {[DRILL_UNDO_ITEM] = "undo", [DRILL_TEST_ITEM] = "test"};
-    if (item != DRILL_UNDO_ITEM && item != DRILL_TEST_ITEM)
+    const struct oncall *oncall = drill_console(drill_view_of(model)->drill);
+    const char *output = NULL;
+    for (uint32_t i = oncall_entry_count(oncall); i-- > 0;) {
+        struct oncall_entry entry = oncall_entry(oncall, i);
+        output = !output && entry.kind == ONCALL_OUTPUT ? entry.text : output;
+        if (output && entry.kind == ONCALL_TYPED) {
+            text_printf(&TEXT(model->last_command), "%s", entry.text);
+            text_printf(&TEXT(model->answer), "%s", output);
+            model->overlay = OVERLAY_ANSWER;
+            model->scroll = 0;
+            return;
+        }
+    }
+}
+
+static void drill_view_click_item(struct model *model, int32_t item)
+{
+    static const char *const commands[DRILL_BUTTON_ITEMS] = {[DRILL_UNDO_ITEM] = "undo",
+                                                             [DRILL_TEST_ITEM] = "test",
+                                                             [DRILL_WAIT_ITEM] = "wait",
+                                                             [DRILL_RESOLVE_ITEM] = "resolve"};
+    const struct field typed = model->field;
+    if (item >= DRILL_BUTTON_ITEMS)
+        links_follow(model, item);
+    if (item < DRILL_UNDO_ITEM || item >= DRILL_BUTTON_ITEMS)
         return;
 
     drill_view_of(model)->queue[0] = 0;
@@ -174,6 +234,8 @@ static void drill_view_click_button(struct model *model, int32_t item)
     if (!drill_discard_incomplete(drill_view_of(model)->drill))
         field_set(&model->field, commands[item]);
     drill_view_submit_field(model);
+    if (item == DRILL_WAIT_ITEM)
+        model->field = typed;
 }
 
 static void drill_view_list_candidates(struct model *model, const char *line,
@@ -204,48 +266,87 @@ static bool drill_view_is_line_empty(const struct model *model)
     return !model->field.used;
 }
 
-/* Esc first clears the line, and warns once about unsaved work. Returns false if it should leave.
- */
-static bool drill_view_hold(struct model *model, const struct key *key)
+static bool drill_view_has_open_question(const struct model *model)
+{
+    return oncall_prompt_state(drill_console(drill_view_of(model)->drill)) != ONCALL_PROMPT_COMMAND;
+}
+
+/* Warns once about unsaved work, and names the button because a phone has no Esc. Returns whether
+ * it has just warned. */
+static bool drill_view_warn(struct model *model, const char *button)
 {
     struct drill_view *view = drill_view_of(model);
-    (void)key;
-    if (model->field.used) {
-        field_clear(&model->field);
-        return true;
-    }
-    if (drill_discard_incomplete(view->drill)) {
-        drill_view_update(model);
-        return true;
-    }
-    if (view->has_warned || !drill_storage_has_unsaved_work(model))
+    if (model->screen != &drill_screen || view->has_warned ||
+        !drill_storage_has_unsaved_work(model))
         return false;
+
     view->has_warned = true;
     model_tell(model,
-               tr(model->language, "Press %s again to leave. The drill will then start over.",
+               tr(model->language, "Press %s again to leave. You will then have to start over.",
                   "%s를 한 번 더 누르면 나갑니다. 다음에는 처음부터 시작합니다."),
-               model->columns < CANVAS_PHONE_COLUMNS ? "‹" : "Esc");
+               button);
     return true;
 }
 
-static const struct action drill_console_keys[] = {
-    {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = drill_view_press_enter},
-    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = drill_view_complete},
-    {.also = history_keys},
+static bool drill_view_holds(struct model *model)
+{
+    return drill_view_warn(model,
+                           host_is_page() ? tr(model->language, "Back", "뒤로 가기") : "Esc");
+}
+
+/* Esc first clears the line or cancels a question. Returns false if it should leave. */
+static bool drill_view_press_escape(struct model *model, const struct key *key)
+{
+    struct drill_view *view = drill_view_of(model);
+    (void)key;
+    if (model->field.used || view->picker.first_choice) {
+        field_clear(&model->field);
+        view->picker.first_choice = 0;
+        view->picker.is_choosing = false;
+        return true;
+    }
+    if (drill_dismiss_question(view->drill) || drill_discard_incomplete(view->drill)) {
+        drill_view_update(model);
+        return true;
+    }
+    return drill_view_warn(model, model->columns < CANVAS_PHONE_COLUMNS ? "‹" : "Esc");
+}
+
+const struct action drill_typing_keys[] = {
     {"PgUp", IN_HELP, {"scroll up", "위로 스크롤"}, .step = drill_view_scroll_back, .by = 5},
     {"PgDn", IN_HELP, {"scroll down", "아래로 스크롤"}, .step = drill_view_scroll_back, .by = -5},
+    {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
+    {0}};
+
+static const struct action drill_console_keys[] = {
+    {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = drill_view_press_enter},
+    {"Esc",
+     ON_LINE,
+     {"cancel", "취소"},
+     .act = drill_view_press_escape,
+     .here = drill_view_has_open_question},
+    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = drill_view_complete},
+    {.also = history_keys},
+    {.also = advanced_console_keys},
+    {"Ctrl-O", IN_HELP, {"expand the output", "출력 크게 보기"}, .call = drill_view_expand_output},
+    {.also = drill_typing_keys},
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = drill_view_interrupt},
     {"Ctrl-L", IN_HELP, {"clear the console", "콘솔 지우기"}, .call = drill_view_clear},
-    {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
-    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
+    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_press_escape},
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
     {0}};
 
-static const struct screen drill_console_field = {.shows = SHOWS_SHELL,
-                                                  .keys = drill_console_keys,
-                                                  .label = {"Command", "명령"},
-                                                  .type = drill_view_type,
-                                                  .line_pasted = drill_view_submit_field};
+const struct screen drill_console_field = {.shows = SHOWS_SHELL,
+                                           .keys = drill_console_keys,
+                                           .label = {"Command", "명령"},
+                                           .type = drill_view_type,
+                                           .line_pasted = drill_view_submit_field};
+const struct screen drill_group_field = {.shows = SHOWS_SHELL,
+                                         .keys = drill_console_keys,
+                                         .label = {"Command", "명령"},
+                                         .type = drill_view_type,
+                                         .line_pasted = chat_queue_pasted_line,
+                                         .chat = &console_chat};
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
 
@@ -253,34 +354,37 @@ void drill_screen_show_console(struct model *model)
 {
     model_show_first(model, &drill_screen);
     field_clear(&model->field);
-    model->asking = &drill_console_field;
+    model->asking = drill_view_get_layout(drill_view_of(model))->field;
 }
 
-/* An author's copy of a drill has the same ID, but passing it must not tick the original. */
-static int drill_view_find_index(const struct model *model, const char *name, const char *id)
-{
-    char *opened = drill_find(name), *listed = drill_find(id);
-    bool is_listed = opened && listed && strcmp(opened, listed) == 0;
-    free(opened);
-    free(listed);
-    return is_listed ? home_find_drill(model, id) : -1;
-}
-
-bool drill_screen_open(struct model *model, const char *name)
+void drill_screen_adopt(struct model *model, struct drill *drill, bool is_listed)
 {
     struct drill_view *view = drill_view_of(model);
-    struct drill *drill = drill_open(name, &(struct oncall_options){.language = model->language},
-                                     &TEXT_CLEARED(model->message));
-    if (!drill)
-        return false;
     model_home(model);
     view->drill = drill;
     drill_allow_pauses(drill);
-    view->index = drill_view_find_index(model, name, drill_about(drill)->id);
+    view->is_listed = is_listed;
+    view->index = is_listed ? home_find_drill(model, drill_about(drill)->id) : -1;
+    view->started_ms = model->wall_ms ? model->wall_ms() : 0;
     view->is_running = true;
     drill_screen_show_console(model);
     drill_storage_restore(model);
     drill_view_update(model);
+}
+
+bool drill_screen_open(struct model *model, const char *name)
+{
+    struct drill *drill = drill_open(name, &(struct oncall_options){.language = model->language},
+                                     &TEXT_CLEARED(model->message));
+    if (!drill)
+        return false;
+
+    /* An author's copy of a drill has the same ID, but passing it must not tick the original. */
+    char *opened = drill_find(name), *listed = drill_find(drill_about(drill)->id);
+    const bool is_listed = opened && listed && strcmp(opened, listed) == 0;
+    free(opened);
+    free(listed);
+    drill_screen_adopt(model, drill, is_listed);
     return true;
 }
 
@@ -304,11 +408,20 @@ static void drill_view_open_listed(struct model *model, uint64_t item)
         drill_screen_open(model, home_get_drills(model)->items[item % PATH_KIND_STEPS].id);
 }
 
+/* An incident whose verdict has been read starts afresh. After a kill or a reload, it resumes. */
+static void drill_view_leave(struct model *model)
+{
+    if (model->screen == &drill_retro_screen && report_has_verdict(advanced_get_console(model)))
+        drill_storage_discard(model);
+}
+
 static void drill_view_close(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     if (!view->drill)
         return;
+    chat_keep_group(model);
+    retro_release(&view->retro);
     drill_close(view->drill);
     advice_release(&view->runbook);
     memset(view, 0, sizeof *view);
@@ -326,7 +439,7 @@ static void drill_view_set_language(struct model *model)
 
 static void drill_view_draw_preview(const struct model *model, struct canvas *canvas)
 {
-    drill_screen_draw_picture(model, canvas, ui_whole(canvas));
+    drill_view_get_layout(drill_view_of(model))->draw_picture(model, canvas, ui_whole(canvas));
 }
 
 static enum plain_way drill_view_run_plain(struct model *model)
@@ -334,6 +447,12 @@ static enum plain_way drill_view_run_plain(struct model *model)
     /* A script's result must not depend on earlier work, so it gets a drill of its own. */
     struct drill_view *view = drill_view_of(model);
     const struct oncall_options options = {.language = model->language};
+    if (drill_view_get_layout(view)->is_large) {
+        plain_incident_run(drill_about(view->drill)->id, oncall_seed(drill_console(view->drill)),
+                           model->language);
+        return feof(stdin) ? PLAIN_OVER : PLAIN_HOME;
+    }
+
     view->reopens_ending = false;
     update_finish(model);
     if (drill_can_undo(view->drill)) {
@@ -367,10 +486,13 @@ static void drill_view_follow_screen(struct model *model)
 }
 
 static const struct listener drill_listener = {.after_update = drill_view_follow_screen,
+                                               .holds = drill_view_holds,
+                                               .left = drill_view_leave,
                                                .closed = drill_view_close,
                                                .language = drill_view_set_language,
                                                .moves = drill_view_moves,
-                                               .time = drill_view_advance};
+                                               .time = drill_view_advance,
+                                               .work = drill_view_work};
 
 const struct screen drill_screen = {.name = "drill",
                                     .bytes = sizeof(struct drill_view),
@@ -378,7 +500,7 @@ const struct screen drill_screen = {.name = "drill",
                                     .back = TO_HOME,
                                     .draw = drill_screen_draw,
                                     .draw_preview = drill_view_draw_preview,
-                                    .item_clicked = drill_view_click_button,
+                                    .item_clicked = drill_view_click_item,
                                     .open = drill_view_open_listed,
                                     .listener = &drill_listener,
                                     .lines = drill_view_run_plain};

@@ -3,13 +3,33 @@
  *
  * The record's text is the journal. Its number is the stage, plus DRILL_STAGES times the number of
  * the selected answer to an incident's question. Only at DRILL_STAGE_ASKED is it not yet submitted.
+ * An advanced incident has its start time in place of that answer, and its journal has its stage.
  */
 #include "lab/modes/on_call/drill/screen.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "lab/course/path/path_position.h"
+#include "lab/modes/on_call/rules/play/shared_results.h"
+
+/* A link may choose another seed, with which the same commands have other results. */
+static struct saved_result drill_storage_make_key(const struct drill_view *view)
+{
+    const struct oncall *console = drill_console(view->drill);
+    struct saved_result key = home_make_drill_work_key(drill_about(view->drill)->id);
+    if (oncall_seed(console) != oncall_incident(console)->seed)
+        text_printf(&TEXT_CLEARED(key.name), "seed-%" PRIu64, oncall_seed(console));
+    return key;
+}
+
+static bool drill_storage_has_work(const struct drill_view *view)
+{
+    if (drill_view_get_layout(view)->is_large)
+        return drill_journal_get(view->drill)->used > 0;
+    return drill_can_undo(view->drill);
+}
 
 /* Esc leads from the last page to the console, which must not take the stage back. */
 static void drill_storage_update_stage(struct model *model)
@@ -29,17 +49,27 @@ static void drill_storage_update_stage(struct model *model)
         view->stage = shown;
 }
 
+static int64_t drill_storage_make_number(struct model *model)
+{
+    const struct drill_view *view = drill_view_of(model);
+    if (drill_view_get_layout(view)->is_large)
+        return DRILL_STAGES * (int64_t)view->started_ms;
+
+    drill_storage_update_stage(model);
+    if (view->has_answered || (view->has_selected_answer && view->stage == DRILL_STAGE_ASKED))
+        return view->stage + DRILL_STAGES * (1 + (int64_t)view->answer);
+    return view->stage;
+}
+
 void drill_storage_save(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     const struct text *journal = drill_journal_get(view->drill);
-    const size_t bytes = drill_can_undo(view->drill) ? journal->used : 0;
-    struct saved_result record = home_make_drill_work_key(drill_about(view->drill)->id);
-    drill_storage_update_stage(model);
-    record.number = view->stage;
-    if (view->has_answered || (view->has_selected_answer && view->stage == DRILL_STAGE_ASKED))
-        record.number += DRILL_STAGES * (1 + (int64_t)view->answer);
-    if (view->index < 0 || (bytes == view->saved_bytes && record.number == view->saved_number))
+    const size_t bytes = drill_storage_has_work(view) ? journal->used : 0;
+    struct saved_result record = drill_storage_make_key(view);
+    record.number = drill_storage_make_number(model);
+    if (!view->is_listed || drill_is_resuming(view->drill) ||
+        (bytes == view->saved_bytes && (!bytes || record.number == view->saved_number)))
         return;
 
     view->saved_bytes = bytes;
@@ -50,7 +80,16 @@ void drill_storage_save(struct model *model)
         view->is_saved = false;
         path_store_result_text(model, &record, "");
     }
-    home_mark_drill_started(model, (uint32_t)view->index, view->is_saved);
+    if (view->index >= 0)
+        home_mark_drill_started(model, (uint32_t)view->index, view->is_saved);
+}
+
+void drill_storage_discard(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    const struct saved_result record = drill_storage_make_key(view);
+    if (view->is_listed)
+        path_store_result_text(model, &record, "");
 }
 
 static void drill_storage_restore_ending(struct drill_view *view, int64_t number)
@@ -77,22 +116,29 @@ static void drill_storage_restore_ending(struct drill_view *view, int64_t number
 void drill_storage_restore(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
-    if (view->index < 0)
+    if (!view->is_listed)
         return;
 
     /* A finished drill starts afresh once the learner has moved on. */
-    struct saved_result record = home_make_drill_work_key(drill_about(view->drill)->id);
+    struct saved_result record = drill_storage_make_key(view);
     char *journal = xcalloc(DRILL_JOURNAL_BYTES, 1);
-    if (progress_result_find(model->progress, &record, journal, DRILL_JOURNAL_BYTES) &&
+    const bool resumes =
+        progress_result_find(model->progress, &record, journal, DRILL_JOURNAL_BYTES) && *journal &&
         (record.number % DRILL_STAGES != DRILL_STAGE_FINISHED ||
-         path_is_last_step(model, path_make_step(PATH_DRILL, (uint32_t)view->index))))
+         path_is_last_step(model, path_make_step(PATH_DRILL, (uint32_t)view->index)));
+    if (resumes && drill_view_get_layout(view)->is_large) {
+        drill_journal_start(view->drill, journal);
+        view->started_ms = (uint64_t)(record.number / DRILL_STAGES);
+        view->is_saved = true;
+    } else if (resumes) {
         drill_journal_replay(view->drill, journal);
+        drill_storage_restore_ending(view, record.number);
+        view->is_saved = drill_can_undo(view->drill);
+    }
+    view->saved_bytes = view->is_saved ? strlen(journal) : 0;
+    view->saved_number = record.number;
     free(journal);
 
-    drill_storage_restore_ending(view, record.number);
-    view->saved_bytes = drill_journal_get(view->drill)->used;
-    view->saved_number = record.number;
-    view->is_saved = drill_can_undo(view->drill);
     if (view->is_saved && !view->reopens_ending)
         model_tell(model, "%s",
                    tr(model->language, "Restored. Type undo all to start over.",
@@ -102,6 +148,6 @@ void drill_storage_restore(struct model *model)
 bool drill_storage_has_unsaved_work(const struct model *model)
 {
     const struct drill_view *view = drill_view_of(model);
-    return drill_can_undo(view->drill) && drill_verdict(view->drill) != DRILL_PASSED &&
+    return drill_storage_has_work(view) && drill_verdict(view->drill) != DRILL_PASSED &&
            !view->is_saved;
 }

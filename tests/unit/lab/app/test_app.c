@@ -130,7 +130,7 @@ static void no_two_rows_take_the_same_key_at_one_place(void **state)
     model_look(&lab->model);
     lab->model.asking = FIELD_NONE;
     for (const struct screen *const *screen = screens; *screen; screen++) {
-        if (*screen == &call_screen || *screen == &phone_screen || *screen == &retro_screen)
+        if (*screen == &drill_briefing_screen || *screen == &drill_retro_screen)
             continue; /* These need an open incident. */
         lab->model.screen = *screen;
         actions_take(&actions, &lab->model);

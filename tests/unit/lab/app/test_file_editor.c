@@ -3,7 +3,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/file_editor/editor.h"
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "lab/modes/on_call/drill/screen.h"
 #include "sim/shell_tools/config_files.h"
 
@@ -159,7 +159,7 @@ static void on_call_saves_a_file_without_a_question(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
-    assert_true(on_call_open_with_seed(&lab->model, "2", 1));
+    assert_true(advanced_open(&lab->model, "2", 1));
     for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
         page_wait(lab, SECOND_NS);
     send_bytes(lab, "\rssh host-2 nano " REDIS_CONF "\r# note\r");
@@ -177,7 +177,7 @@ static void on_call_takes_indented_and_empty_lines_of_a_here_document(void **sta
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
-    assert_true(on_call_open_with_seed(&lab->model, "2", 1));
+    assert_true(advanced_open(&lab->model, "2", 1));
     for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
         page_wait(lab, SECOND_NS);
     send_bytes(lab, "\rcat <<EOF | grep -n b\ra\r\r b\r");

@@ -2,8 +2,6 @@
 #include "tests/unit/fixtures/main_path_fixture.h"
 #include "tests/unit/fixtures/progress_disk.h"
 
-#include "lab/modes/on_call/advanced/on_call.h"
-
 #define ESC   KEYS_ESCAPE
 #define ENTER KEYS_ENTER
 
@@ -14,7 +12,7 @@ static void escape_returns_to_each_screen_that_led_here(void **state)
         const char *screens[5]; /* The one that the keys open, and the one after each Esc. */
     } visits[] = {
         {"c" ENTER, {"drill", "calls", "home"}},
-        {"c1" ENTER, {"phone", "calls", "home"}},
+        {"c1" ENTER, {"briefing", "calls", "home"}},
         {"d" ENTER, {"level", "briefs", "home"}},
         {"d1" ENTER, {"design", "briefs", "home"}},
         {"s1", {"world", "sandbox", "home"}},
@@ -64,7 +62,7 @@ static void the_next_incident_returns_to_the_list_too(void **state)
 
     press_keys(lab, ESC);
     assert_string_equal(lab->model.screen->name, "calls");
-    assert_int_equal(on_call_of(&lab->model)->cursor, 1);
+    assert_shows(lab, "╭─ The site shows 502 again");
     assert_shows(lab, "with hints");
 
     press_keys(lab, ESC);

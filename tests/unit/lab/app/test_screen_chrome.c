@@ -92,7 +92,7 @@ static void find_spofs(struct lab *lab)
 
 static void acknowledge_page(struct lab *lab)
 {
-    for (int i = 0; i < 5 && lab->model.screen == screen_named(&lab->model, "phone"); i++) {
+    for (int i = 0; i < 5 && lab->model.screen == screen_named(&lab->model, "briefing"); i++) {
         press(lab, KEY_CODE_ENTER);
         finish_work(lab);
     }
@@ -181,8 +181,8 @@ static const struct scene scenes[] = {
     {"cause-question", BUTTON_IN_ROW, .prepare = pass_with_hints},
     {"cause", BUTTON_IN_ROW, .prepare = answer_and_pass},
     {"runbook", BUTTON_IN_ROW, .address = "#drill=reuse", .prepare = pass_with_hints},
-    {"phone", BUTTON_IN_ROW, .address = "#error-pages"},
-    {"call", BUTTON_IN_ROW, .prepare = acknowledge_page},
+    {"briefing", BUTTON_IN_ROW, .address = "#error-pages"},
+    {"drill", BUTTON_IN_ROW, .prepare = acknowledge_page},
     {"retro", .prepare = escalate_incident},
 
     {"explore", BUTTON_IN_ROW, .address = "#7&step=explore"},
@@ -296,7 +296,7 @@ static void check_main_button(struct lab *lab)
 static void check_button_beside_message(struct lab *lab)
 {
     /* A prompt is directly above the buttons, so a message takes their place there. */
-    if (lab->model.asking || strcmp(lab->model.screen->name, "phone") == 0)
+    if (lab->model.asking || strcmp(lab->model.screen->name, "briefing") == 0)
         return;
 
     for (int length = 20; length <= 140; length += 120) {

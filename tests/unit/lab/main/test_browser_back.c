@@ -5,7 +5,7 @@
 #include "lab/app/building/building.h"
 #include "lab/app/commands/command.h"
 #include "lab/main/page_bridge.h"
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 
 static void an_unsaved_world_is_saved(void **state)
 {
@@ -33,7 +33,7 @@ static void a_running_incident_warns_first(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_true(on_call_open_with_seed(&lab->model, "1", 0));
+    assert_true(advanced_open(&lab->model, "1", 0));
     for (int i = 0; i < 600 && !shows(lab, "You have been paged."); i++) {
         update_time(&lab->model, SECOND_NS / 2);
         while (update_work(&lab->model))
@@ -42,9 +42,9 @@ static void a_running_incident_warns_first(void **state)
     press(lab, KEY_CODE_ENTER);
     type(lab, "top");
     location_go(&lab->model, "#list=on-call");
-    assert_string_equal(lab->model.screen->name, "call");
+    assert_string_equal(lab->model.screen->name, "drill");
     assert_string_equal(lab->model.field.text, "top");
-    assert_shows(lab, "abandon this incident");
+    assert_shows(lab, "again to leave");
     location_go(&lab->model, "#");
     assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
     close_lab(lab);

@@ -11,7 +11,7 @@
 #include "lab/cli/manual.h"
 #include "lab/main/open.h"
 #include "lab/main/screens.h"
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "tests/unit/fixtures/shell.h"
 
 static char output[32768];
@@ -34,8 +34,8 @@ static bool is_item_open(struct lab *lab, const char *kind, const char *name, co
     char open_title[LINE_BYTES] = "";
     if (strcmp(kind, "lesson") == 0)
         return flow_of(model)->lesson && strcmp(flow_of(model)->lesson->id, name) == 0;
-    if (strcmp(kind, "incident") == 0 && strcmp(model->screen->name, "drill") != 0)
-        return strcmp(oncall_incident(on_call_of(model)->oncall)->id, name) == 0;
+    if (strcmp(kind, "incident") == 0 && model->screen == &drill_briefing_screen)
+        return strcmp(oncall_incident(advanced_get_console(model))->id, name) == 0;
     if (strcmp(kind, "brief") == 0)
         return (model->screen == PLACE_DESIGN || model->screen == PLACE_LEVEL) && shows(lab, title);
     location_title_add(&TEXT(open_title), model);

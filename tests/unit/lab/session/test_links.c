@@ -250,7 +250,7 @@ static void test_urls_open_only_known_content(void **state)
     assert_int_equal(lab->model.screen, PLACE_HOME);
     assert_shows(lab, "#connections?");
     assert_true(open_url(lab, "#no-login"));
-    assert_int_equal(lab->model.screen, screen_named(&lab->model, "phone"));
+    assert_int_equal(lab->model.screen, screen_named(&lab->model, "briefing"));
     close_lab(lab);
 }
 

@@ -1,8 +1,8 @@
 /* Formats the retrospective as a Markdown page for the team, and saves it. */
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/markdown.h"
-#include "lab/course/lesson/annotations.h"
 #include "lab/modes/on_call/rules/play/on_call_state.h"
+#include "lab/modes/on_call/rules/play/report.h"
 #include "lab/tui/term/host.h"
 
 #include <errno.h>
@@ -10,9 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MAX_TIMELINE_ROWS      256
-#define MAX_MARKDOWN_RESPONSES 32
-#define PAGE_BYTES             262144
+#define MAX_STORED_ATTEMPTS 100
+#define PAGE_BYTES          262144
 
 /* The offset may be negative, because a fault precedes the page. */
 void oncall_relative_time_add(struct text *to, int64_t from_page_ns)
@@ -53,163 +52,147 @@ static void append_fence(struct text *to, const char *language, const char *code
     free(fence);
 }
 
-static void append_section(struct oncall *oncall, struct text *to, enum incident_section section,
-                           const char *heading)
-{
-    const struct lesson_text *text = &oncall->incident->text[oncall->options.language];
-    if (text->block_count[section] == 0)
-        return;
-    text_printf(to, "\n## %s\n", heading);
-    for (uint32_t i = 0; i < text->block_count[section]; i++) {
-        const struct block *block = &text->blocks[section][i];
-        /* Without a blank line, a paragraph would continue the item before it. */
-        if (i > 0 && block[-1].kind == BLOCK_ITEM && block->kind != BLOCK_ITEM)
-            text_add(to, "\n");
-        text_add(to, block->kind == BLOCK_ITEM ? "\n- " : "\n");
-        if (block->kind == BLOCK_CODE)
-            append_fence(to, lesson_code_heading(block).language, block->words);
-        else
-            markdown_escape(to, block->words, MARKDOWN_BLOCK | MARKDOWN_MARKS);
-        text_add(to, block->kind == BLOCK_ITEM || block->kind == BLOCK_CODE ? "" : "\n");
-    }
-    text_add(to, "\n");
-}
+struct markdown_page {
+    struct text *to;
+    enum language language;
+    enum report_kind previous;
+    struct text commands; /* A cell cannot hold a code block, so these follow their table. */
+};
 
-void oncall_cell_add(struct text *to, const char *cell)
+static void append_cell(struct text *to, const char *cell)
 {
     text_add(to, " ");
     markdown_escape(to, cell, MARKDOWN_CELL);
     text_add(to, " |");
 }
 
-/* `headings` has the column headings, separated by bars. */
-static void table_begin(struct text *to, const char *headings)
+static void append_row(struct markdown_page *page, const struct report_block *block,
+                       const char *text)
 {
-    text_printf(to, "\n| %s |\n|", headings);
-    for (const char *c = headings; c; c = strchr(c + 1, '|'))
-        text_add(to, " --- |");
-    text_add(to, "\n");
+    text_add(page->to, "|");
+    append_cell(page->to, text);
+    for (enum incident_loss loss = 0; loss < INCIDENT_LOSSES; loss++) {
+        text_add(page->to, " ");
+        report_append_loss(page->to, &block->losses, loss, page->language);
+        text_add(page->to, " |");
+    }
+    if (block->mark == REPORT_PASSED)
+        text_add(page->to, " ✓");
+    append_cell(page->to, block->note);
+    text_add(page->to, "\n");
+    if (!*block->commands)
+        return;
+
+    text_add(&page->commands, tr(page->language, "\nCommands: ", "\n명령: "));
+    markdown_escape(&page->commands, text, MARKDOWN_LINE_END);
+    text_add(&page->commands, "\n\n");
+    append_fence(&page->commands, "sh", block->commands);
 }
 
-static void append_timeline(struct oncall *oncall, struct text *to)
+/* Ends a table or a list, or starts one with its headings. */
+static void append_separator(struct markdown_page *page, const struct report_block *block)
 {
-    static struct oncall_timeline_entry moments[MAX_TIMELINE_ROWS];
-    uint32_t count = oncall_list_timeline(oncall, moments, MAX_TIMELINE_ROWS);
-    table_begin(to, ONCALL_TR(oncall, "Time since page | Event | Graph",
-                              "온콜 알림 후 경과 | 이벤트 | 그래프"));
-    for (uint32_t i = 0; i < count; i++) {
-        char when[24];
-        oncall_relative_time_add(&TEXT(when), moments[i].from_page_ns);
-        text_add(to, "|");
-        oncall_cell_add(to, when);
-        char event[LINE_MAX_BYTES + ONCALL_NAME_BYTES];
-        snprintf(event, sizeof event, "%s%s%s", moments[i].author, moments[i].author[0] ? ": " : "",
-                 moments[i].text);
-        oncall_cell_add(to, event);
-        oncall_cell_add(to, moments[i].graph_change);
-        text_add(to, "\n");
-    }
+    const enum report_kind kind = block->kind, previous = page->previous;
+    page->previous = kind;
+    const bool forms_list = kind == REPORT_EVENT || kind == REPORT_ITEM || kind == REPORT_REMARK;
+    if (kind == REPORT_ROW || (forms_list && kind == previous))
+        return;
+
+    text_printf(page->to, "%s\n", page->commands.at);
+    text_clear(&page->commands);
+    if (kind == REPORT_EVENT)
+        text_printf(page->to, "| %s |\n| --- | --- | --- |\n",
+                    tr(page->language, "Time since page | Event | Graph",
+                       "온콜 알림 후 경과 | 이벤트 | 그래프"));
 }
 
-static void append_comparison(struct oncall *oncall, struct text *to)
+static void append_block(void *user, const struct report_block *block)
 {
-    struct oncall_response responses[MAX_MARKDOWN_RESPONSES];
-    struct oncall_period periods[ONCALL_PERIODS];
-    for (uint32_t i = 0, count = oncall_earlier_periods(oncall, periods); i < count; i++) {
-        if (i == 0)
-            text_printf(to, "\n## %s\n\n", ONCALL_TR(oncall, "Before any response", "대응 이전"));
-        text_printf(to, "- %s: ", periods[i].label);
-        oncall_losses_add(to, &periods[i].losses, oncall->options.language);
-        text_add(to, "\n");
-    }
-    text_add(to, "\n## ");
-    oncall_compared_period_add(oncall, to);
-    text_add(to, "\n");
-    table_begin(to, ONCALL_TR(oncall, "Response | Impact | Goals", "대응 방법 | 영향 | 목표"));
-    for (uint32_t i = 0, count = oncall_list_responses(oncall, responses, MAX_MARKDOWN_RESPONSES);
-         i < count; i++) {
-        char losses[200] = "", goals[1024] = "";
-        oncall_losses_add(&TEXT(losses), &responses[i].losses, oncall->options.language);
-        if (responses[i].goals_met)
-            text_add(&TEXT(goals), ONCALL_TR(oncall, "Passed", "통과"));
-        else
-            oncall_missed_goals_add(oncall, &TEXT(goals), &responses[i]);
-        text_add(to, "|");
-        oncall_cell_add(to, responses[i].description);
-        oncall_cell_add(to, responses[i].known ? losses : "");
-        oncall_cell_add(to, responses[i].known ? goals : "");
-        text_add(to, "\n");
-    }
-}
+    struct markdown_page *page = user;
+    struct text *to = page->to;
+    char buffer[4 * LINE_MAX_BYTES];
+    report_append_signed_text(&TEXT_CLEARED(buffer), block);
+    append_separator(page, block);
 
-static void append_response_commands(struct oncall *oncall, struct text *to)
-{
-    struct oncall_response responses[MAX_MARKDOWN_RESPONSES];
-    const char *heading =
-        ONCALL_TR(oncall, "\n## Commands of each response\n", "\n## 대응 방법별 명령\n");
-    for (uint32_t i = 0, count = oncall_list_responses(oncall, responses, MAX_MARKDOWN_RESPONSES);
-         i < count; i++) {
-        char commands[4 * LINE_MAX_BYTES];
-        oncall_response_commands_add(oncall, &TEXT_CLEARED(commands), responses[i].mitigation);
-        if (!*commands)
-            continue;
-        text_printf(to, "%s\n%s", heading,
-                    responses[i].goals_met ? ONCALL_TR(oncall, "Passed: ", "통과: ")
-                                           : ONCALL_TR(oncall, "Failed: ", "실패: "));
-        markdown_escape(to, responses[i].description, MARKDOWN_LINE_END);
-        text_add(to, "\n\n");
-        append_fence(to, "sh", commands);
-        heading = "";
-    }
-}
-
-/* Appends each line that `add` produces as a list item. */
-static void append_list(struct oncall *oncall, struct text *to,
-                        void (*add)(struct oncall *oncall, struct text *to))
-{
-    char lines[4096];
-    add(oncall, &TEXT_CLEARED(lines));
-    for (const char *line = lines; *line;) {
-        size_t bytes = strcspn(line, "\n");
-        char item[sizeof lines];
-        text_add_bytes(&TEXT(item), line, bytes);
-        text_add(to, line == lines ? "\n- " : "- ");
-        markdown_escape(to, item, MARKDOWN_BLOCK);
+    switch (block->kind) {
+    case REPORT_HEADING:
+        text_printf(to, "## %s\n", block->text);
+        break;
+    case REPORT_TABLE:
+        text_printf(to, "## %s\n\n| |", block->text);
+        for (enum incident_loss loss = 0; loss < INCIDENT_LOSSES; loss++)
+            append_cell(to, report_loss_headings[loss].in[page->language]);
+        text_printf(to, " %s |\n| --- | ---: | ---: | ---: | --- |\n",
+                    tr(page->language, "Goals", "목표"));
+        break;
+    case REPORT_ROW:
+        append_row(page, block, buffer);
+        break;
+    case REPORT_EVENT:
+        text_printf(to, "| %s |", block->label);
+        append_cell(to, buffer);
+        append_cell(to, block->note);
         text_add(to, "\n");
-        line += bytes + (line[bytes] != 0);
+        break;
+    case REPORT_CODE:
+        append_fence(to, block->label, block->text);
+        break;
+    case REPORT_ANSWER:
+        text_printf(to, "**%s** ", block->note);
+        markdown_escape(to, buffer, MARKDOWN_LINE_END);
+        text_add(to, "\n");
+        break;
+    case REPORT_ITEM:
+    case REPORT_PARAGRAPH:
+    case REPORT_REMARK:
+        text_add(to, block->kind == REPORT_PARAGRAPH ? "" : "- ");
+        if (block->mark)
+            text_add(to, block->mark == REPORT_PASSED ? "✓ " : "× ");
+        markdown_escape(to, block->text, MARKDOWN_BLOCK | (block->is_prose ? MARKDOWN_MARKS : 0));
+        text_add(to, "\n");
+        break;
     }
 }
 
 void oncall_markdown(struct oncall *oncall, struct text *to)
 {
+    static const enum report_part parts[] = {REPORT_RESULT, REPORT_TIMELINE, REPORT_ANSWERS,
+                                             REPORT_CAUSE};
+    struct markdown_page page = {to,
+                                 oncall->options.language,
+                                 REPORT_HEADING,
+                                 {xcalloc(PAGE_BYTES, 1), PAGE_BYTES, 0, false}};
     text_add(to, "# ");
-    markdown_escape(to, oncall->incident->text[oncall->options.language].title,
+    markdown_escape(to, oncall->incident->text[page.language].title,
                     MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
     text_add(to, "\n");
-    if (oncall->comparison_done && retro_is_revealed(oncall)) {
-        text_add(to, "\n");
-        oncall_verdict_add(oncall, to);
-        text_add(to, "\n");
-        append_list(oncall, to, oncall_credits_add);
-    }
-    append_timeline(oncall, to);
-    for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
-        char answer[sizeof oncall->writers[i] + sizeof oncall->answers[i] + 2];
-        text_printf(&TEXT_CLEARED(answer), "%s%s%s", oncall->writers[i],
-                    oncall->writers[i][0] ? ": " : "", oncall_retro_answer(oncall, i));
-        text_printf(to, "\n**%s** ", oncall_retro_question(oncall, i));
-        markdown_escape(to, answer, MARKDOWN_LINE_END);
-        text_add(to, "\n");
-    }
-    if (!retro_is_revealed(oncall))
-        return;
-    shared_results_markdown(oncall, to);
-    append_comparison(oncall, to);
-    append_list(oncall, to, oncall_remarks_add);
-    append_response_commands(oncall, to);
-    for (size_t i = 0; i < ONCALL_REVEALED_SECTIONS; i++)
-        append_section(oncall, to, oncall_revealed_section[i].section,
-                       oncall_revealed_section[i].heading.in[oncall->options.language]);
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        report_compose(oncall, parts[i], append_block, &page);
+    free(page.commands.at);
+}
+
+/* --- Saving with the learner's progress ------------------------------------------------------- */
+
+bool oncall_find_outcome(struct progress *progress, const char *id, int64_t *outcome)
+{
+    static struct saved_result records[MAX_STORED_ATTEMPTS]; /* The newest comes first. */
+    const uint32_t count = progress_results(progress, "call", id, records, MAX_STORED_ATTEMPTS);
+    *outcome = count ? records[0].number : 0;
+    for (uint32_t i = 0; i < count && i < MAX_STORED_ATTEMPTS; i++)
+        if (records[i].number > 0 && (*outcome <= 0 || records[i].number < *outcome))
+            *outcome = records[i].number;
+    return count > 0;
+}
+
+static bool store_outcome(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
+                          uint64_t now_ms)
+{
+    struct saved_result record = {.topic = "call",
+                                  .started_ms = started_ms,
+                                  .name = "outcome",
+                                  .number = oncall_get_outcome(oncall)};
+    text_add(&TEXT(record.subject), oncall->incident->id);
+    return !report_has_verdict(oncall) || progress_result(progress, &record, now_ms);
 }
 
 bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
@@ -222,11 +205,12 @@ bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uin
     oncall_markdown(oncall, &page);
     oncall_result(oncall, &result);
     snprintf(call.incident, sizeof call.incident, "%s", oncall->incident->id);
-    call.seed = oncall->options.seed ? oncall->options.seed : oncall->incident->seed;
+    call.seed = oncall_seed(oncall);
     call.lost = result.total.totals[INCIDENT_LOST];
     call.failed = result.total.totals[INCIDENT_FAILED];
     call.dark_ms = result.total.totals[INCIDENT_DOWNTIME] / (int64_t)MS_NS;
-    bool stored = result.computed && progress_call(progress, &call, page.at, now_ms);
+    bool stored = result.computed && store_outcome(oncall, progress, started_ms, now_ms) &&
+                  progress_call(progress, &call, page.at, now_ms);
     if (result.computed && !stored)
         progress_repeat_words(progress);
     free(page.at);
@@ -236,11 +220,6 @@ bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uin
 /* --- Saving to a file ------------------------------------------------------------------------- */
 
 #define MAX_FILE_NAME_ATTEMPTS 100
-
-const struct oncall_revealed_section oncall_revealed_section[ONCALL_REVEALED_SECTIONS] = {
-    {INCIDENT_CAUSE, {{"Root cause", "근본 원인"}}},
-    {INCIDENT_CHANGED, {{"What the team changed afterward", "실제 후속 조치"}}},
-    {INCIDENT_SOURCES, {{"Sources", "출처"}}}};
 
 /* Creates a file with the first unused name, because an incident may be played more than once. */
 static FILE *create_unique_file(const char *id, const char *extension, char name[ONCALL_FILE_BYTES])

@@ -48,11 +48,16 @@ uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *au
 
 /* --- The outcome ------------------------------------------------------------------------------ */
 
-/* Stored retrospectives begin with these words, and oncall_outcome_read looks for them there. */
-#define RESOLVED_EN  "Resolved within "
-#define RESOLVED_KO  "해결 완료, 소요 시간 "
-#define ESCALATED_EN "Escalated."
-#define ESCALATED_KO "에스컬레이션했습니다."
+int oncall_get_outcome(struct oncall *oncall)
+{
+    struct oncall_result result;
+    oncall_result(oncall, &result);
+    if (oncall->escalated)
+        return ONCALL_ESCALATED;
+    if (result.total.defects)
+        return 0;
+    return (int)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1);
+}
 
 void oncall_verdict_add(struct oncall *oncall, struct text *to)
 {
@@ -62,14 +67,16 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
         rank++;
     if (rank == count)
         return;
-    if (oncall->escalated)
-        text_add(to, ONCALL_TR(oncall, ESCALATED_EN, ESCALATED_KO));
-    else if (responses[rank].losses.defects)
+
+    const int outcome = oncall_get_outcome(oncall);
+    if (outcome == ONCALL_ESCALATED)
+        text_add(to, ONCALL_TR(oncall, "Escalated.", "에스컬레이션했습니다."));
+    else if (!outcome)
         text_add(to, ONCALL_TR(oncall, "Closed without a full recovery.",
                                "완전히 복구하지 못한 채 종료했습니다."));
     else
-        text_printf(to, ONCALL_TR(oncall, RESOLVED_EN "%u min.", RESOLVED_KO "%u분."),
-                    (unsigned)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1));
+        text_printf(to, ONCALL_TR(oncall, "Resolved within %d min.", "해결 완료, 소요 시간 %d분."),
+                    outcome);
     text_add(to, ONCALL_TR(oncall, " Your response", ""));
     text_add(to, responses[rank].goals_met
                      ? ONCALL_TR(oncall, " met every goal.", " 목표를 모두 달성했습니다.")
@@ -79,19 +86,6 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
         assessment_append_comparison(oncall, to, &responses[rank], responses, count);
     fragile_append_remarks(to, oncall->fragile_remarks & fragile_find(oncall_world(oncall)),
                            oncall->options.language);
-}
-
-int oncall_outcome_read(const char *page)
-{
-    static const char *const resolved[] = {RESOLVED_EN, RESOLVED_KO};
-    const char *verdict = page + strcspn(page, "\n");
-    verdict += strspn(verdict, "\n");
-    for (unsigned i = 0; i < LANGUAGES; i++)
-        if (strncmp(verdict, resolved[i], strlen(resolved[i])) == 0)
-            return (int)(strtol(verdict + strlen(resolved[i]), NULL, 10) & INT16_MAX);
-    return strstr(verdict, ESCALATED_EN) == verdict || strstr(verdict, ESCALATED_KO) == verdict
-               ? ONCALL_ESCALATED
-               : 0;
 }
 
 void record_unrelated_tickets(struct oncall *oncall)

@@ -107,8 +107,6 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
 
 /* Appends the retrospective as a Markdown page for the team. */
 void oncall_markdown(struct oncall *oncall, struct text *to);
-/* Appends a cell of a Markdown table and the bar that closes it. */
-void oncall_cell_add(struct text *to, const char *cell);
 #define ONCALL_FILE_BYTES 96
 /* Saves that page, or the file of oncall_share, under a new name in the current folder. The message
  * names the file or the error. */
@@ -118,17 +116,11 @@ void oncall_save(struct oncall *oncall, bool replay, struct text *message);
  * as the Markdown page. */
 bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error);
 
-/* The sections of the author's text that the retrospective reveals, with their headings. */
-struct oncall_revealed_section {
-    enum incident_section section;
-    struct words heading;
-};
-#define ONCALL_REVEALED_SECTIONS 3
-extern const struct oncall_revealed_section oncall_revealed_section[ONCALL_REVEALED_SECTIONS];
-
 /* Stores the losses and the Markdown page in the progress file, once all losses are computed.
  * `started_ms` identifies this attempt. Times are from the caller's clock. */
 bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
                            uint64_t now_ms);
+/* Gets the best stored result of oncall_get_outcome(). Returns false if there is none. */
+bool oncall_find_outcome(struct progress *progress, const char *id, int64_t *outcome);
 
 #endif

@@ -40,8 +40,5 @@ bool shared_results_add(struct oncall *oncall, const struct shared_result *resul
  * no result has been added. */
 uint32_t shared_results_list_rows(struct oncall *oncall,
                                   struct shared_result rows[SHARED_ROWS_MAX]);
-const char *shared_results_heading(const struct oncall *oncall);
-const char *shared_results_remark(const struct oncall *oncall);
-void shared_results_markdown(struct oncall *oncall, struct text *to);
 
 #endif

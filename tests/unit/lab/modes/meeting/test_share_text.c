@@ -8,7 +8,7 @@
 #include "lab/base/paste/chat.h"
 #include "lab/main/open.h"
 #include "lab/modes/meeting/chat.h"
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "lab/modes/on_call/rules/play/shared_results.h"
 #include "lab/version.h"
 
@@ -145,12 +145,12 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     struct result_line line;
     struct shared_result result;
     struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
-    struct oncall *oncall = on_call_of(&lab->model)->oncall;
+    struct oncall *oncall = advanced_get_console(&lab->model);
     (void)state;
     drill_advance_until_ready(drill_of(oncall));
     drill_acknowledge(drill_of(oncall));
     drill_submit_line(drill_of(oncall), "escalate");
-    on_call_sync_screen(&lab->model);
+    drill_view_update(&lab->model);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         press(lab, KEY_CODE_ENTER);
     while (update_work(&lab->model))
@@ -178,11 +178,11 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     paste(lab, other_line);
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(oncall_shared_results(oncall)->count, 1);
-    assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");
+    assert_shows(lab, "<b>Jiyeon: +0:40 kill web-1");
     assert_shows(lab, "1,234");
     oncall_markdown(oncall, &TEXT(page));
-    assert_non_null(strstr(page, "| \\<b>Jiyeon | +0:40 kill web-1 | 0 | 1,234 |"));
-    assert_non_null(strstr(page, "| Minsu | × changed nothing |"));
+    assert_non_null(strstr(page, "| \\<b>Jiyeon: +0:40 kill web-1 | 0 | 1,234 |"));
+    assert_non_null(strstr(page, "| Minsu: × changed nothing |"));
     close_lab(lab);
 }
 

@@ -8,8 +8,7 @@
 #include <sys/resource.h>
 
 #include "lab/modes/lesson/flow/save.h"
-#include "lab/modes/on_call/advanced/on_call.h"
-#include "lab/modes/on_call/advanced/screen.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "lab/modes/on_call/drill/screen.h"
 
 #define AOF_LINES "redis-cli config set appendonly yes\nwait\nredis-cli config rewrite\ntest\n"
@@ -22,7 +21,7 @@ static void pass_a_minute(struct lab *lab)
 {
     for (int i = 0; i < 240; i++) {
         update_time(&lab->model, SECOND_NS / 4);
-        while (on_call_listener.work(&lab->model))
+        while (drill_screen.listener->work(&lab->model))
             continue;
     }
 }
@@ -37,7 +36,7 @@ static void assert_screen_warns(const char *drill, const char *lines)
     if (drill) {
         assert_true(drill_screen_open(&lab->model, drill));
     } else {
-        assert_true(on_call_open(&lab->model, incident_folder));
+        assert_true(advanced_open(&lab->model, incident_folder, 0));
         pass_a_minute(lab);
     }
 

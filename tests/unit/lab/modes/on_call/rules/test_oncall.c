@@ -445,7 +445,7 @@ static void the_result_agrees_with_the_console(void **state)
     uint32_t count = oncall_list_timeline(oncall, timeline, 64);
     assert_int_equal(timeline[count - 1].from_page_ns, resolved_ns);
     oncall_markdown(oncall, &TEXT_CLEARED(page));
-    assert_says(page, "- Before you were paged: lost 0, failed ");
+    assert_says(page, "| Before you were paged | 0 | ");
     assert_says(page, ",000 failed requests; Serve all requests again |");
     drill_close(drill_of(oncall));
 }

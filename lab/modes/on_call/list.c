@@ -1,5 +1,5 @@
 /* Implements the list of on-call incidents. The list names symptoms, never causes. */
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/mode.h"
 
 #include <string.h>
 
@@ -9,7 +9,31 @@
 #include "lab/course/path/home_drills.h"
 #include "lab/course/path/lesson_list.h"
 #include "lab/course/path/path_position.h"
-#include "lab/modes/on_call/advanced/draw.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
+#include "lab/modes/on_call/rules/play/incident_list.h"
+
+#define LIST_MAX_INCIDENTS 64
+
+struct incident_list {
+    struct oncall_listing incidents[LIST_MAX_INCIDENTS];
+    int64_t outcomes[LIST_MAX_INCIDENTS]; /* See oncall_get_outcome(). */
+    bool played[LIST_MAX_INCIDENTS], is_started[LIST_MAX_INCIDENTS];
+    uint32_t incident_count, cursor, typed_number;
+    uint32_t followed_step;
+    struct drill *preview;   /* The selected incident, which runs until its page. */
+    uint32_t preview_number; /* The row of the previewed incident, plus 1. */
+};
+
+/* It has text and buttons at the left, and the graph of the page's alert at the right. */
+struct incident_card {
+    const char *title, *tag, *text, *button;
+    struct drill *preview; /* May be NULL. */
+};
+
+static struct incident_list *list_of(const struct model *model)
+{
+    return screen_state(model, &incident_list_screen);
+}
 
 /* The list has three groups: the incidents that are drills, the other drills, and the numbered
  * incidents. Returns NULL for a row of the last group. */
@@ -25,12 +49,12 @@ static uint32_t get_incident_index(const struct model *model, uint32_t row)
     return row - home_get_drills(model)->count;
 }
 
-const struct oncall_listing *on_call_get_selected(const struct model *model)
+static const struct oncall_listing *get_selected_incident(const struct model *model)
 {
-    const struct on_call *call = on_call_of(model);
-    if (get_listed_drill(model, call->cursor) || !call->incident_count)
+    const struct incident_list *list = list_of(model);
+    if (get_listed_drill(model, list->cursor) || !list->incident_count)
         return NULL;
-    return &call->incidents[get_incident_index(model, call->cursor)];
+    return &list->incidents[get_incident_index(model, list->cursor)];
 }
 
 enum list_group {
@@ -54,13 +78,13 @@ static bool starts_list_group(const struct model *model, uint32_t row)
 
 static uint32_t count_listed_rows(const struct model *model)
 {
-    return on_call_of(model)->incident_count + home_get_drills(model)->count;
+    return list_of(model)->incident_count + home_get_drills(model)->count;
 }
 
 /* Appends the incident's outcome, and returns its status mark. */
 static const char *note_add(struct text *to, const struct model *model, uint32_t index)
 {
-    const struct on_call *call = on_call_of(model);
+    const struct incident_list *list = list_of(model);
     enum language language = model->language;
     if (get_listed_drill(model, index)) {
         const struct path_step_info step =
@@ -70,17 +94,21 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
     }
 
     index = get_incident_index(model, index);
-    if (call->outcomes[index] > 0) {
+    if (list->outcomes[index] > 0) {
         text_printf(to, tr(language, "resolved within %d min", "%d분 만에 해결"),
-                    call->outcomes[index]);
+                    (int)list->outcomes[index]);
         return UI_GOOD("✓");
     }
-    if (call->played[index]) {
-        text_add(to, call->outcomes[index] ? tr(language, "escalated", "에스컬레이션")
+    if (list->is_started[index]) {
+        text_add(to, tr(language, "in progress", "진행 중"));
+        return UI_SPAN("D", "●");
+    }
+    if (list->played[index]) {
+        text_add(to, list->outcomes[index] ? tr(language, "escalated", "에스컬레이션")
                                            : tr(language, "attempted", "도전함"));
         return UI_SPAN("D", "●");
     }
-    if (call->incidents[index].user_owned)
+    if (list->incidents[index].user_owned)
         text_add(to, tr(language, "yours", "직접 만든 장애"));
     else
         text_add(to, tr(language, "15 min", "15분"));
@@ -90,29 +118,29 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
 static void row_draw(const struct model *model, struct canvas *canvas, struct rect area,
                      uint32_t index)
 {
-    const struct on_call *call = on_call_of(model);
+    const struct incident_list *list = list_of(model);
     const struct drill_listing *drill = get_listed_drill(model, index);
     const char *title =
         drill ? drill->title[model->language]
-              : call->incidents[get_incident_index(model, index)].title[model->language];
+              : list->incidents[get_incident_index(model, index)].title[model->language];
     char note[160] = "";
     const char *mark = note_add(&TEXT(note), model, index);
     int end = area.column + area.columns - 2;
     const struct rect target = area;
-    if (index == call->cursor)
+    if (index == list->cursor)
         ui_selection(canvas, area);
 
     area.row += area.rows / 2;
     ui_text(canvas, area.row, area.column + 2, 0, STYLE_TEXT, mark);
     int column =
         ui_text_ellipsis(canvas, area.row, area.column + 4, end,
-                         index == call->cursor ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, title);
+                         index == list->cursor ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, title);
     if (!canvas->phone)
         ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - column - 2, note));
     else if (drill && home_get_drills(model)->used_hints[index])
         ui_text(canvas, area.row + 1, area.column + 4, end, STYLE_MUTED, note);
     canvas_spot(canvas, target.row, target.column, target.rows, target.columns,
-                spot_row((int)index - (int)call->cursor));
+                spot_row((int)index - (int)list->cursor));
 }
 
 static void draw_group_heading(const struct model *model, struct canvas *canvas, struct rect area,
@@ -158,13 +186,13 @@ static void draw_page_link(const struct model *model, struct canvas *canvas, str
     ui_printf(canvas, area.row + area.rows / 2, area.column + 2, 0, STYLE_MUTED,
               tr(model->language, "%s %d more", "%s %d개 더"), arrow, hidden_count);
     canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
-                spot_row(nearest - (int)on_call_of(model)->cursor));
+                spot_row(nearest - (int)list_of(model)->cursor));
 }
 
 /* The area's last row counts the hidden incidents and the outcomes. */
 static void rows_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct on_call *call = on_call_of(model);
+    const struct incident_list *list = list_of(model);
     const enum language language = model->language;
     const int count = (int)count_listed_rows(model);
     int height = 1;
@@ -172,7 +200,7 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
         height = TAP_ROWS;
 
     const int rows = area.rows - height, last = area.row + rows + height / 2;
-    int first = ui_max(0, (int)call->cursor - ui_max(0, (rows - 3) / height - 1) / 2);
+    int first = ui_max(0, (int)list->cursor - ui_max(0, (rows - 3) / height - 1) / 2);
     while (first && find_visible_end(model, first - 1, rows, height) == count)
         first--;
 
@@ -202,9 +230,9 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
     char legend[160] = "";
     struct text text = TEXT(legend);
     int resolved = 0, escalated = 0;
-    for (uint32_t i = 0; i < call->incident_count; i++) {
-        resolved += call->outcomes[i] > 0;
-        escalated += call->outcomes[i] == ONCALL_ESCALATED;
+    for (uint32_t i = 0; i < list->incident_count; i++) {
+        resolved += list->outcomes[i] > 0;
+        escalated += list->outcomes[i] == ONCALL_ESCALATED;
     }
     if (resolved)
         text_printf(&text, tr(language, UI_GOOD("✓") " %d resolved", UI_GOOD("✓") " 해결 %d건"),
@@ -217,16 +245,72 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
     ui_right(canvas, last, area.column + area.columns - 2, STYLE_MUTED, legend);
 }
 
+/* A phone's card has no graph, and one height for every incident so that the list stays put. */
+static int incident_card_draw_narrow(const struct model *model, struct canvas *canvas,
+                                     struct rect body, const struct incident_card *card)
+{
+    enum { TEXT_ROWS = 5, LINK_COLUMNS = 10 };
+    body.rows = TEXT_ROWS + TAP_ROWS + 2;
+    const struct rect inside =
+        ui_frame(canvas, body, 1, &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
+    ui_paragraph(canvas, (struct rect){inside.row, inside.column, TEXT_ROWS, inside.columns}, 0,
+                 STYLE_TEXT, card->text);
+
+    const int row = inside.row + TEXT_ROWS + 1;
+    const int column =
+        ui_button(canvas, row, inside.column,
+                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = true,
+                                      .columns = inside.columns - LINK_COLUMNS - 1});
+    ui_button(canvas, row, column + 1,
+              &(struct ui_button){"y", tr(model->language, "Link", "링크"), .padded = true,
+                                  .columns = LINK_COLUMNS});
+    return body.row + body.rows;
+}
+
+/* Returns the row after the card. */
+static int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
+                              const struct incident_card *card)
+{
+    if (canvas->phone)
+        return incident_card_draw_narrow(model, canvas, body, card);
+
+    int large = canvas->large, graph_columns = large ? 43 : 28,
+        columns = body.columns - graph_columns - (large ? 12 : 7);
+    int text_rows = ui_min(ui_paragraph_rows(columns, card->text), 8);
+    body.rows = ui_max(text_rows + 1 + 4 * large, large ? 10 : 6) + 2;
+    struct rect inside = ui_frame(canvas, body, 1 + 2 * large,
+                                  &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
+    int row = inside.row + inside.rows - 1 - 2 * large;
+    ui_paragraph(canvas, (struct rect){inside.row + large, inside.column, text_rows, columns}, 0,
+                 STYLE_TEXT, card->text);
+    int column =
+        ui_button(canvas, row, inside.column,
+                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = large});
+    ui_button(canvas, row, column + 1 + large,
+              &(struct ui_button){
+                  "y",
+                  large ? tr(model->language, "Copy a link for the group", "모임에 보낼 링크 복사")
+                        : tr(model->language, "Copy a link", "링크 복사"),
+                  .padded = large});
+    if (card->preview && oncall_stage(drill_console(card->preview)) == ONCALL_RINGING)
+        graph_cards_draw_paging(canvas,
+                                (struct rect){inside.row + large,
+                                              inside.column + inside.columns - graph_columns,
+                                              inside.rows - large, graph_columns},
+                                drill_console(card->preview), model->language);
+    return body.row + body.rows;
+}
+
 /* Returns the row after the card. */
 static int selected_card_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
-    const struct on_call *call = on_call_of(model);
-    const struct drill_listing *drill = get_listed_drill(model, call->cursor);
+    const struct incident_list *list = list_of(model);
+    const struct drill_listing *drill = get_listed_drill(model, list->cursor);
     enum language language = model->language;
     char text[512];
     if (drill) {
         const char *button = drill->type->start_label.in[language];
-        if (path_describe_step(model, path_make_step(PATH_DRILL, call->cursor), language)
+        if (path_describe_step(model, path_make_step(PATH_DRILL, list->cursor), language)
                 .is_resumed)
             button = tr(language, "Continue", "이어서 하기");
         home_append_drill_teaser(&TEXT(text), drill, language);
@@ -234,7 +318,7 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
             model, canvas, body,
             &(struct incident_card){drill->title[language], .text = text, .button = button});
     }
-    const struct oncall_listing *incident = on_call_get_selected(model);
+    const struct oncall_listing *incident = get_selected_incident(model);
     text_printf(&TEXT(text), "%s%s%s" UI_STRONG("%s"),
                 incident->user_owned ? ""
                                      : tr(language, "This is based on a real outage. ",
@@ -248,20 +332,22 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
     /* Commands and links name an advanced incident by this number. */
     char number[32] = "";
     text_printf(&TEXT(number), tr(language, "no. %u", "%u번"), incident->number);
+    const char *button = tr(language, "Go on call", "온콜 시작");
+    if (list->is_started[get_incident_index(model, list->cursor)])
+        button = tr(language, "Continue", "이어서 하기");
     return incident_card_draw(
         model, canvas, body,
-        &(struct incident_card){incident->title[language], number, text,
-                                tr(language, "Go on call", "온콜 시작"),
-                                call->preview_number == call->cursor + 1 ? call->preview : NULL});
+        &(struct incident_card){incident->title[language], number, text, button,
+                                list->preview_number == list->cursor + 1 ? list->preview : NULL});
 }
 
 static void view_incident_list(const struct model *model, struct canvas *canvas)
 {
-    const struct on_call *call = on_call_of(model);
+    const struct incident_list *list = list_of(model);
     enum language language = model->language;
     struct rect body = home_body(canvas);
     home_header(model, canvas, TAB_ON_CALL);
-    if (!call->incident_count) {
+    if (!list->incident_count) {
         ui_paragraph(canvas, body, 0, STYLE_WARN,
                      tr(language, "No incidents were found in the on-call folder.",
                         "on-call 폴더에 장애 파일이 없습니다."));
@@ -277,21 +363,21 @@ static void view_incident_list(const struct model *model, struct canvas *canvas)
 
 static void select_step(struct model *model, int delta)
 {
-    struct on_call *call = on_call_of(model);
-    call->typed_number = 0;
-    call->cursor =
-        step_within(call->cursor, delta, call->incident_count ? count_listed_rows(model) - 1 : 0);
+    struct incident_list *list = list_of(model);
+    list->typed_number = 0;
+    list->cursor =
+        step_within(list->cursor, delta, list->incident_count ? count_listed_rows(model) - 1 : 0);
 }
 
 /* Selects the first incident whose number starts with these digits. */
 static bool select_number(struct model *model, uint32_t digits)
 {
-    struct on_call *call = on_call_of(model);
+    struct incident_list *list = list_of(model);
     for (uint32_t scale = 1; digits && scale <= 100; scale *= 10)
-        for (uint32_t i = 0; i < call->incident_count; i++)
-            if (call->incidents[i].number / scale == digits) {
-                call->typed_number = digits;
-                call->cursor = home_get_drills(model)->count + i;
+        for (uint32_t i = 0; i < list->incident_count; i++)
+            if (list->incidents[i].number / scale == digits) {
+                list->typed_number = digits;
+                list->cursor = home_get_drills(model)->count + i;
                 return true;
             }
     return false;
@@ -299,20 +385,19 @@ static bool select_number(struct model *model, uint32_t digits)
 
 static bool press_digit(struct model *model, const struct key *key)
 {
-    struct on_call *call = on_call_of(model);
+    struct incident_list *list = list_of(model);
     uint32_t digit = key->letter - '0';
-    return select_number(model, call->typed_number * 10 + digit) || select_number(model, digit);
+    return select_number(model, list->typed_number * 10 + digit) || select_number(model, digit);
 }
 
 static void open_selected(struct model *model)
 {
-    const struct on_call *call = on_call_of(model);
-    if (get_listed_drill(model, call->cursor)) {
-        screen_enter(model, "drill", call->cursor);
+    const struct incident_list *list = list_of(model);
+    if (get_listed_drill(model, list->cursor)) {
+        screen_enter(model, "drill", list->cursor);
         return;
     }
-    const struct oncall_listing incident = *on_call_get_selected(model);
-    on_call_open(model, incident.id); /* The entry was copied, because opening frees the list. */
+    advanced_open(model, get_selected_incident(model)->id, 0);
 }
 
 static void select_first_drill(struct model *model)
@@ -320,7 +405,7 @@ static void select_first_drill(struct model *model)
     uint32_t row = 0;
     while (get_list_group(model, row) == LIST_INCIDENTS)
         row++;
-    on_call_of(model)->cursor = row;
+    list_of(model)->cursor = row;
 }
 
 static bool has_drills(const struct model *model)
@@ -330,23 +415,23 @@ static bool has_drills(const struct model *model)
 
 static void copy_link(struct model *model)
 {
-    const struct drill_listing *drill = get_listed_drill(model, on_call_of(model)->cursor);
+    const struct drill_listing *drill = get_listed_drill(model, list_of(model)->cursor);
     if (drill) {
         char address[LINE_BYTES];
         text_printf(&TEXT(address), "drill=%s", drill->id);
         share_text_invitation(model, drill->type->link_note.in[model->language], address);
         return;
     }
-    const struct oncall_listing *incident = on_call_get_selected(model);
-    on_call_copy_link(model, incident->id, incident->seed);
+    const struct oncall_listing *incident = get_selected_incident(model);
+    advanced_share_link(model, incident->id, incident->seed);
 }
 
 static void open_file(struct model *model)
 {
     char path[CONTENT_PATH_BYTES];
     content_expand_tilde(model->field.text, path);
-    if (model->field.used && on_call_open(model, path))
-        model->asking = FIELD_NONE;
+    if (model->field.used)
+        advanced_open(model, path, 0);
 }
 
 static const struct action file_keys[] = {
@@ -364,13 +449,43 @@ static void prompt_for_file(struct model *model)
 
 static bool has_incidents(const struct model *model)
 {
-    return on_call_of(model)->incident_count > 0;
+    return list_of(model)->incident_count > 0;
+}
+
+static void read_incidents(struct model *model)
+{
+    struct incident_list *list = list_of(model);
+    list->incident_count = oncall_list_incidents(list->incidents, LIST_MAX_INCIDENTS);
+    for (uint32_t i = 0; i < list->incident_count; i++) {
+        const char *id = list->incidents[i].id;
+        struct saved_result work = home_make_drill_work_key(id);
+        progress_result_find(model->progress, &work, work.words, sizeof work.words);
+        list->is_started[i] = work.words[0] != 0;
+        list->played[i] = oncall_find_outcome(model->progress, id, &list->outcomes[i]);
+    }
+}
+
+static void show_list(struct model *model)
+{
+    /* Enter may have led through several incidents since the list was left. */
+    struct incident_list *list = list_of(model);
+    const uint32_t step = path_find_resume_step(model);
+    if (step != list->followed_step && path_get_drill(model, step))
+        list->cursor = step % PATH_KIND_STEPS;
+    list->followed_step = step;
+
+    read_incidents(model);
+    if (list->cursor >= count_listed_rows(model))
+        list->cursor = 0;
+    list->typed_number = 0;
+    model->message[0] = 0;
+    model_show(model, &incident_list_screen);
 }
 
 static void open_list(struct model *model, uint64_t unused)
 {
     (void)unused;
-    on_call_list(model);
+    show_list(model);
 }
 
 static const struct action incident_keys[] = {
@@ -386,10 +501,55 @@ static const struct action keys[] = {
     {.also = home_tab_keys},
     {0}};
 static const struct action offers[] = {
-    {"c", IN_HELP, {"on call", "온콜"}, .call = on_call_list, .on = SHOWS_LESSONS}, {0}};
+    {"c", IN_HELP, {"on call", "온콜"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
+
+/* --- The preview ------------------------------------------------------------------------------ */
+
+/* The preview takes about a second, so it runs only if the event loop works in time slices. */
+static bool wants_preview(const struct model *model)
+{
+    const struct incident_list *list = list_of(model);
+    return model->slices && model->screen == &incident_list_screen &&
+           get_selected_incident(model) &&
+           (list->preview_number != list->cursor + 1 ||
+            (list->preview && drill_busy(list->preview)));
+}
+
+static void close_preview(struct model *model)
+{
+    struct incident_list *list = list_of(model);
+    drill_close(list->preview);
+    list->preview = NULL;
+    list->preview_number = 0;
+}
+
+static bool run_preview(struct model *model)
+{
+    struct incident_list *list = list_of(model);
+    if (!wants_preview(model))
+        return false;
+
+    if (list->preview_number == list->cursor + 1) {
+        drill_advance(list->preview, 0);
+    } else {
+        char reason[LINE_BYTES];
+        close_preview(model);
+        list->preview =
+            advanced_load(get_selected_incident(model)->id,
+                          &(struct oncall_options){.language = model->language}, &TEXT(reason));
+        list->preview_number = list->cursor + 1;
+    }
+    model->redraw |= !wants_preview(model);
+    return wants_preview(model);
+}
+
+static const struct listener list_listener = {.closed = close_preview,
+                                              .language = close_preview,
+                                              .moves = wants_preview,
+                                              .work = run_preview};
 
 const struct screen incident_list_screen = {.name = "calls",
-                                            .bytes = sizeof(struct on_call),
+                                            .bytes = sizeof(struct incident_list),
                                             .shows = SHOWS_PHONE | SHOWS_TAB,
                                             .back = TO_HOME,
                                             .origin_label = {{"list", "목록"}},
@@ -398,4 +558,4 @@ const struct screen incident_list_screen = {.name = "calls",
                                             .entry_keys = offers,
                                             .step = select_step,
                                             .open = open_list,
-                                            .listener = &on_call_listener};
+                                            .listener = &list_listener};

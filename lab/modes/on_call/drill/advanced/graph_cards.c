@@ -1,8 +1,7 @@
 /* Gives the monitor's scrapes to the live panel, which draws a card for each graph. */
-#include "lab/modes/on_call/advanced/draw.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 
 #include "lab/app/panel/panel.h"
-#include "lab/course/path/lesson_list.h"
 #include "sim/engine/minmax.h"
 
 enum {
@@ -103,10 +102,16 @@ static uint32_t graph_find_paging(struct oncall *oncall)
     return index;
 }
 
+void graph_cards_draw_paging(struct canvas *canvas, struct rect area, struct oncall *oncall,
+                             enum language language)
+{
+    graph_draw_card(canvas, area, oncall, graph_find_paging(oncall), language, false);
+}
+
 /* The paging graph is the first to get a plot. A retry shows its first attempt below it. */
 int graph_cards_draw_column(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    struct oncall *oncall = on_call_of(model)->oncall;
+    struct oncall *oncall = advanced_get_console(model);
     struct oncall_graph graphs[ONCALL_GRAPHS];
     const int graph_count = (int)oncall_graphs(oncall, graphs);
     const int count = graph_count + (graph_count && oncall_is_replay(oncall));
@@ -137,12 +142,12 @@ int graph_cards_draw_column(const struct model *model, struct canvas *canvas, st
 
 int graph_cards_draw_summary(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    struct oncall *oncall = on_call_of(model)->oncall;
+    struct oncall *oncall = advanced_get_console(model);
     struct oncall_graph graphs[ONCALL_GRAPHS];
     const int count = (int)oncall_graphs(oncall, graphs);
     if (canvas->phone && canvas->rows < SHORT_PHONE_ROWS) {
         area.rows = count > 0;
-        graph_draw_card(canvas, area, oncall, graph_find_paging(oncall), model->language, false);
+        graph_cards_draw_paging(canvas, area, oncall, model->language);
         return area.rows;
     }
 
@@ -153,61 +158,4 @@ int graph_cards_draw_summary(const struct model *model, struct canvas *canvas, s
                                       area.column + i % per_row * (columns + 1), 1, columns},
                         oncall, (uint32_t)i, model->language, false);
     return (count + per_row - 1) / per_row;
-}
-
-/* --- The list's card -------------------------------------------------------------------------- */
-
-/* A phone's card has no graph, and one height for every incident so that the list stays put. */
-static int incident_card_draw_narrow(const struct model *model, struct canvas *canvas,
-                                     struct rect body, const struct incident_card *card)
-{
-    enum { TEXT_ROWS = 5, LINK_COLUMNS = 10 };
-    body.rows = TEXT_ROWS + TAP_ROWS + 2;
-    const struct rect inside =
-        ui_frame(canvas, body, 1, &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
-    ui_paragraph(canvas, (struct rect){inside.row, inside.column, TEXT_ROWS, inside.columns}, 0,
-                 STYLE_TEXT, card->text);
-
-    const int row = inside.row + TEXT_ROWS + 1;
-    const int column =
-        ui_button(canvas, row, inside.column,
-                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = true,
-                                      .columns = inside.columns - LINK_COLUMNS - 1});
-    ui_button(canvas, row, column + 1,
-              &(struct ui_button){"y", tr(model->language, "Link", "링크"), .padded = true,
-                                  .columns = LINK_COLUMNS});
-    return body.row + body.rows;
-}
-
-int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
-                       const struct incident_card *card)
-{
-    if (canvas->phone)
-        return incident_card_draw_narrow(model, canvas, body, card);
-
-    int large = canvas->large, graph_columns = large ? 43 : 28,
-        columns = body.columns - graph_columns - (large ? 12 : 7);
-    int text_rows = ui_min(ui_paragraph_rows(columns, card->text), 8);
-    body.rows = ui_max(text_rows + 1 + 4 * large, large ? 10 : 6) + 2;
-    struct rect inside = ui_frame(canvas, body, 1 + 2 * large,
-                                  &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
-    int row = inside.row + inside.rows - 1 - 2 * large;
-    ui_paragraph(canvas, (struct rect){inside.row + large, inside.column, text_rows, columns}, 0,
-                 STYLE_TEXT, card->text);
-    int column =
-        ui_button(canvas, row, inside.column,
-                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = large});
-    ui_button(canvas, row, column + 1 + large,
-              &(struct ui_button){
-                  "y",
-                  large ? tr(model->language, "Copy a link for the group", "모임에 보낼 링크 복사")
-                        : tr(model->language, "Copy a link", "링크 복사"),
-                  .padded = large});
-    if (card->oncall && oncall_stage(card->oncall) == ONCALL_RINGING)
-        graph_draw_card(canvas,
-                        (struct rect){inside.row + large,
-                                      inside.column + inside.columns - graph_columns,
-                                      inside.rows - large, graph_columns},
-                        card->oncall, graph_find_paging(card->oncall), model->language, false);
-    return body.row + body.rows;
 }

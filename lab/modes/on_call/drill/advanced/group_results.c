@@ -1,5 +1,5 @@
 /* Shares and collects the results of people who ran the same incident on their own computers. */
-#include "lab/modes/on_call/advanced/screen.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/app/messenger/share_text.h"
@@ -10,7 +10,7 @@ static void show_result_line(struct model *model)
 {
     char line[RESULT_LINE_BYTES];
     struct text text = TEXT_CLEARED(line);
-    shared_result_line_add(on_call_of(model)->oncall, &text);
+    shared_result_line_add(advanced_get_console(model), &text);
     share_text_line(
         model,
         tr(model->language,
@@ -22,7 +22,8 @@ static void show_result_line(struct model *model)
 
 static void submit_result_name(struct model *model)
 {
-    if (!share_text_read_name(model, oncall_shared_results(on_call_of(model)->oncall)->player_name))
+    if (!share_text_read_name(model,
+                              oncall_shared_results(advanced_get_console(model))->player_name))
         return;
     model->asking = FIELD_NONE;
     show_result_line(model);
@@ -37,7 +38,7 @@ static const struct screen naming_field = {
 
 static void share_result_line(struct model *model)
 {
-    if (oncall_shared_results(on_call_of(model)->oncall)->player_name[0]) {
+    if (oncall_shared_results(advanced_get_console(model))->player_name[0]) {
         show_result_line(model);
         return;
     }
@@ -54,7 +55,7 @@ static bool preview_result_line(const struct model *model, struct chat_entry *me
 {
     struct shared_result result;
     struct text preview = TEXT_CLEARED(message->summary);
-    if (!shared_result_parse(on_call_of(model)->oncall, message->text, &result, &preview))
+    if (!shared_result_parse(advanced_get_console(model), message->text, &result, &preview))
         return false;
     TEXT_TEMPLATE(&preview, "{0}: {1}", result.name, result.changes);
     return true;
@@ -65,7 +66,7 @@ static bool accept_result_line(const struct model *model, struct chat_line *line
                                struct text *reason)
 {
     struct shared_result result;
-    if (!shared_result_parse(on_call_of(model)->oncall, line->text, &result, reason))
+    if (!shared_result_parse(advanced_get_console(model), line->text, &result, reason))
         return false;
     line->name[0] = 0;
     return true;
@@ -73,7 +74,7 @@ static bool accept_result_line(const struct model *model, struct chat_line *line
 
 static void add_result_lines(struct model *model, const struct chat_entry *messages, uint32_t count)
 {
-    struct oncall *oncall = on_call_of(model)->oncall;
+    struct oncall *oncall = advanced_get_console(model);
     for (uint32_t i = 0; i < count; i++) {
         struct shared_result result;
         char reason[LINE_BYTES] = "";
@@ -84,8 +85,8 @@ static void add_result_lines(struct model *model, const struct chat_entry *messa
                           "The table holds the results of at most eight other people.",
                           "다른 사람의 결과는 최대 8명까지 표시됩니다."));
     }
-    on_call_of(model)->step = RETRO_RESULT;
-    on_call_of(model)->scroll = 0;
+    drill_view_of(model)->retro.step = RETRO_RESULT;
+    drill_view_of(model)->scroll = 0;
 }
 
 const struct chat_reader result_line_reader = {.unwrap = accept_result_line,

@@ -6,7 +6,7 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "tests/unit/fixtures/chat_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
@@ -38,23 +38,23 @@ static void chat(struct lab *lab, enum form format, const char *const *lines)
 
 static void pass_seconds(struct lab *lab, unsigned seconds)
 {
-    for (unsigned i = 0; i < 2 * seconds && on_call_listener.moves(&lab->model); i++) {
-        on_call_listener.time(&lab->model, SECOND_NS / 2);
-        while (on_call_listener.work(&lab->model))
+    for (unsigned i = 0; i < 2 * seconds && drill_screen.listener->moves(&lab->model); i++) {
+        drill_screen.listener->time(&lab->model, SECOND_NS / 2);
+        while (drill_screen.listener->work(&lab->model))
             ;
     }
 }
 
 static struct oncall *oncall_of(struct lab *lab)
 {
-    return on_call_of(&lab->model)->oncall;
+    return advanced_get_console(&lab->model);
 }
 
 static struct lab *start_incident_in(struct lab *lab)
 {
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
-    assert_true(on_call_open(&lab->model, incident_folder));
+    assert_true(advanced_open(&lab->model, incident_folder, 0));
     pass_seconds(lab, 1);
     assert_shows(lab, "You have been paged.");
     return lab;
@@ -142,8 +142,8 @@ static void play_retrospective(struct lab *lab, enum form format)
     PASTE_CHAT(lab, format, "minsu", "about 300", "jiyeon", "20");
     press(lab, KEY_CODE_ENTER);
     pass_seconds(lab, 1);
-    assert_int_equal(on_call_of(&lab->model)->guess_count, 2);
-    assert_int_equal(on_call_of(&lab->model)->guesses[0].failed, 300);
+    assert_int_equal(drill_view_of(&lab->model)->retro.guess_count, 2);
+    assert_int_equal(drill_view_of(&lab->model)->retro.guesses[0].failed, 300);
     assert_shows(lab, "jiyeon: reads the alert aloud"); /* The roles have rotated by one. */
 }
 

@@ -2,7 +2,7 @@
  * Handles clicks in the on-call console. A click runs a command only if it is complete and safe to
  * run. Anything else is only inserted into the prompt, where it waits for Enter.
  */
-#include "lab/modes/on_call/advanced/draw.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 
 #include <string.h>
 
@@ -15,61 +15,62 @@
 /* --- The names that have been on the screen ----------------------------------------------------
  */
 
-int known_component_index(const struct on_call *call, const char *name)
+int links_find_component(const struct word_picker *picker, const char *name)
 {
-    for (uint32_t i = 0; i < call->component_count; i++)
-        if (strcmp(call->components[i], name) == 0)
+    for (uint32_t i = 0; i < picker->component_count; i++)
+        if (strcmp(picker->components[i], name) == 0)
             return (int)i;
     return -1;
 }
 
-static void collect_component_names(struct on_call *call, const char *text)
+static void collect_component_names(struct word_picker *picker, const struct oncall *oncall,
+                                    const char *text)
 {
     for (size_t length; *text; text += length ? length : 1) {
         char name[NAME_BYTES] = "";
         length = strspn(text, NAME_LETTERS);
         text_add_bytes(&TEXT(name), text, length);
-        if (length && call->component_count < KNOWN_COMPONENTS_MAX &&
-            known_component_index(call, name) < 0 && oncall_has_component(call->oncall, name))
-            memcpy(call->components[call->component_count++], name, sizeof name);
+        if (length && picker->component_count < KNOWN_COMPONENTS_MAX &&
+            links_find_component(picker, name) < 0 && oncall_has_component(oncall, name))
+            memcpy(picker->components[picker->component_count++], name, sizeof name);
     }
 }
 
-void known_components_update(struct on_call *call, uint32_t first)
+void links_collect_components(struct word_picker *picker, struct oncall *oncall)
 {
-    if (first == 0) {
+    if (!picker->entry_count) {
         char overview[8192] = "";
         struct text text = TEXT(overview);
         struct oncall_graph graphs[ONCALL_GRAPHS];
-        call->component_count = 0;
-        oncall_section_add(call->oncall, &text, INCIDENT_SERVICE);
-        oncall_service_names_add(call->oncall, &text);
-        for (uint32_t i = 0, count = oncall_graphs(call->oncall, graphs); i < count; i++)
+        oncall_section_add(oncall, &text, INCIDENT_SERVICE);
+        oncall_service_names_add(oncall, &text);
+        for (uint32_t i = 0, count = oncall_graphs(oncall, graphs); i < count; i++)
             text_printf(&text, " %s", graphs[i].title);
-        collect_component_names(call, overview);
+        collect_component_names(picker, oncall, overview);
     }
 
-    for (uint32_t i = first; i < oncall_entry_count(call->oncall); i++) {
-        const struct oncall_entry entry = oncall_entry(call->oncall, i);
+    for (; picker->entry_count < oncall_entry_count(oncall); picker->entry_count++) {
+        const struct oncall_entry entry = oncall_entry(oncall, picker->entry_count);
         if (entry.kind == ONCALL_OUTPUT || entry.kind == ONCALL_HINT)
-            collect_component_names(call, entry.text);
+            collect_component_names(picker, oncall, entry.text);
     }
 }
 
 void links_add(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct on_call *call = on_call_of(model);
+    const struct word_picker *picker = &drill_view_of(model)->picker;
     for (int row = area.row; row < ui_min(canvas->rows, area.row + area.rows); row++)
         for (int column = area.column; column < area.column + area.columns; column++) {
             char word[NAME_BYTES];
             struct cell *cell = &canvas->cells[row * canvas->columns + column];
             canvas_name_at(canvas, row, column, word, sizeof word);
-            int length = (int)strlen(word), index = length ? known_component_index(call, word) : -1;
+            int length = (int)strlen(word),
+                index = length ? links_find_component(picker, word) : -1;
             int link = index >= 0 ? LINK_COMPONENT + index : 0;
             for (int i = 0; length && cell->style == STYLE_CODE && oncall_commands[i].name; i++)
                 link = strcmp(word, oncall_commands[i].name) == 0 ? LINK_COMMAND + i : link;
             if (link)
-                canvas_spot(canvas, row, column, 1, length, spot_row(link));
+                canvas_spot(canvas, row, column, 1, length, (struct spot){SPOT_ITEM, link});
             column += ui_max(0, length - 1);
         }
 }
@@ -95,7 +96,7 @@ static void click_command(struct model *model, const struct oncall_command *comm
     const struct field typed = model->field;
     field_set(&model->field, command->name);
     if (!*command->arguments && strcmp(command->name, "escalate") != 0) {
-        console_submit(model);
+        drill_view_submit_field(model);
         model->field = typed;
         return;
     }
@@ -118,46 +119,31 @@ static void click_component(struct field *field, const char *name)
     field_insert(field, suffix);
 }
 
-static void click_choice(struct model *model, int index)
-{
-    static struct choices choices; /* It is too large for the stack. */
-    choices_collect(&choices, model);
-    if (index < choices.count)
-        field_insert(&model->field, choices.items[index].suffix);
-}
-
-void link_record_click(struct model *model, int delta)
-{
-    on_call_of(model)->clicked_link += delta;
-}
-
-void link_follow(struct model *model)
+void links_follow(struct model *model, int link)
 {
     static const struct key erase_word = {.code = KEY_CODE_CONTROL, .letter = 'w'};
-    struct on_call *call = on_call_of(model);
-    int link = call->clicked_link;
-    enum oncall_prompt_state prompt_kind = oncall_prompt_state(call->oncall);
+    struct word_picker *picker = &drill_view_of(model)->picker;
+    enum oncall_prompt_state prompt_kind = oncall_prompt_state(advanced_get_console(model));
     bool is_component = link >= LINK_COMPONENT && link < LINK_ERASE;
-    call->clicked_link = 0;
     /* The answer to a note's question may name a component, but it is never a command. */
-    if (link < LINK_COMMAND || prompt_kind == ONCALL_PROMPT_PREDICTION ||
+    if (prompt_kind == ONCALL_PROMPT_PREDICTION ||
         (prompt_kind != ONCALL_PROMPT_COMMAND && !is_component))
         return;
-    call->is_choosing = true;
+    picker->is_choosing = true;
     if (link >= LINK_MORE) {
-        call->first_choice = link - LINK_MORE + 1;
+        picker->first_choice = link - LINK_MORE + 1;
         return;
     }
     if (link >= LINK_CHOICE)
-        click_choice(model, link - LINK_CHOICE);
+        choices_insert(model, link - LINK_CHOICE);
     else if (link == LINK_ERASE)
         field_key(&model->field, &erase_word);
     else if (is_component)
-        click_component(&model->field, call->components[link - LINK_COMPONENT]);
+        click_component(&model->field, picker->components[link - LINK_COMPONENT]);
     else
         click_command(model, &oncall_commands[link - LINK_COMMAND]);
-    call->first_choice = 0;
+    picker->first_choice = 0;
     if (prompt_kind == ONCALL_PROMPT_COMMAND && link >= LINK_COMPONENT && link != LINK_ERASE &&
         is_complete_inspection(&model->field))
-        console_submit(model);
+        drill_view_submit_field(model);
 }

@@ -5,8 +5,7 @@
 /* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/modes/on_call/advanced/on_call.h"
-#include "lab/modes/on_call/advanced/screen.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
 static const char *const secrets[] = {
@@ -31,9 +30,9 @@ static void assert_reveals_nothing(struct lab *lab)
 /* Lets this many seconds of wall-clock time pass. */
 static void pass_seconds(struct lab *lab, unsigned seconds)
 {
-    for (unsigned i = 0; i < 2 * seconds && on_call_listener.moves(&lab->model); i++) {
-        on_call_listener.time(&lab->model, SECOND_NS / 2);
-        while (on_call_listener.work(&lab->model))
+    for (unsigned i = 0; i < 2 * seconds && drill_screen.listener->moves(&lab->model); i++) {
+        drill_screen.listener->time(&lab->model, SECOND_NS / 2);
+        while (drill_screen.listener->work(&lab->model))
             ;
     }
 }
@@ -48,7 +47,7 @@ static struct lab *open_acknowledged_incident(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "c");
-    if (!on_call_open(&lab->model, incident_folder))
+    if (!advanced_open(&lab->model, incident_folder, 0))
         fail_msg("%s", lab->model.message);
     assert_shows(lab, "No alerts yet.");
     assert_reveals_nothing(lab);
@@ -57,7 +56,7 @@ static struct lab *open_acknowledged_incident(void)
     assert_shows(lab, "errors-high");
     assert_reveals_nothing(lab);
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_CONSOLE);
+    assert_int_equal(lab->model.screen, &drill_screen);
     return lab;
 }
 
@@ -84,7 +83,7 @@ static void an_incident_can_be_played_by_keys(void **state)
     assert_reveals_nothing(lab);
     enter_line(lab, "resolve");
     pass_seconds(lab, 60);
-    assert_int_equal(lab->model.screen, PLACE_RETRO);
+    assert_int_equal(lab->model.screen, &drill_retro_screen);
     assert_shows(lab, "Start it again");
     assert_shows(lab, "  ssh api-1 systemctl start api-1");
     assert_shows(lab, "Resolved within 1 min. Your response m");
@@ -131,7 +130,7 @@ static void reading_costs_nothing_and_the_goal_shows_what_is_spent(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    assert_false(on_call_listener.moves(&lab->model));
+    assert_false(drill_screen.listener->moves(&lab->model));
     assert_shows(lab, "clock stopped at +0:00");
     assert_shows(lab, "failed requests (0% spent)");
     press(lab, KEY_CODE_ENTER);
@@ -156,7 +155,7 @@ static void the_picture_shows_only_what_commands_have_found(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_true(on_call_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/03-no-login"));
+    assert_true(advanced_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/03-no-login", 0));
     pass_seconds(lab, 10);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "│ errors      │──▶│ not checked │──▶│ not checked");
@@ -252,7 +251,7 @@ static void a_redis_setting_and_its_value_can_be_clicked(void **state)
                                         "\"replica 1gb 512mb 120\""};
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    struct oncall *oncall = on_call_of(&lab->model)->oncall;
+    struct oncall *oncall = advanced_get_console(&lab->model);
     choose_command(lab, "tell");
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         choose(lab, words[i]);
@@ -282,7 +281,7 @@ static void a_click_keeps_the_line_that_is_being_typed(void **state)
     choose(lab, "print");
     choose(lab, "lb-1.");
     assert_string_equal(lab->model.field.text, "print lb-1.");
-    assert_false(drill_busy(drill_of(on_call_of(&lab->model)->oncall)));
+    assert_false(drill_busy(drill_view_of(&lab->model)->drill));
     close_lab(lab);
 }
 
@@ -296,27 +295,17 @@ static void korean_input_mode_gets_a_notice(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void the_stored_retrospective_has_the_outcome(void **state)
+static void undo_takes_back_a_change(void **state)
 {
-    static const char *const end_commands[] = {"escalate", "에스컬레이션", "resolve", "해결"};
     (void)state;
-    for (unsigned i = 0; i < 4; i++) {
-        char page[8192];
-        struct oncall *oncall = open_test_oncall();
-        oncall_set_language(oncall, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
-        drill_acknowledge(drill_of(oncall));
-        run_oncall_command(oncall, "start api-1");
-        run_oncall_command(oncall, "wait");
-        run_oncall_command(oncall, end_commands[i]);
-        for (int question = 0; question < ONCALL_QUESTIONS; question++)
-            oncall_retro_write(oncall, "");
-        while (oncall_retro_step(oncall, 0))
-            ;
-        oncall_markdown(oncall, &TEXT(page));
-        assert_int_equal(oncall_outcome_read(page), i < 2 ? ONCALL_ESCALATED : 1);
-        drill_close(drill_of(oncall));
-    }
-    assert_int_equal(oncall_outcome_read("# Pages fail.\n\nYour way met every goal"), 0);
+    struct lab *lab = open_acknowledged_incident();
+    run_line(lab, "stop api-2");
+    page_click_on(lab, "undo");
+    pass_seconds(lab, 5);
+    assert_shows(lab, "Restored the state before");
+    run_line(lab, "ssh api-2 systemctl is-active api-2");
+    assert_shows(lab, " active");
+    close_lab(lab);
 }
 
 static void assert_fits(struct lab *lab)
@@ -345,20 +334,20 @@ static void no_text_is_truncated(void **state)
         struct lab *lab = open_lab(language);
         type(lab, "c");
         assert_fits(lab);
-        assert_true(on_call_open(&lab->model, incident_folder));
+        assert_true(advanced_open(&lab->model, incident_folder, 0));
         assert_fits(lab);
         pass_seconds(lab, 1);
         assert_fits(lab);
         press(lab, KEY_CODE_ENTER);
-        oncall_group_join(oncall_group(on_call_of(&lab->model)->oncall), "minsu");
-        oncall_group_join(oncall_group(on_call_of(&lab->model)->oncall), "지연");
+        oncall_group_join(oncall_group(advanced_get_console(&lab->model)), "minsu");
+        oncall_group_join(oncall_group(advanced_get_console(&lab->model)), "지연");
         for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
             enter_line(lab, lines[i]);
             assert_fits(lab);
             pass_seconds(lab, 6);
             assert_fits(lab);
         }
-        assert_int_equal(on_call_of(&lab->model)->step, RETRO_TIMELINE);
+        assert_int_equal(drill_view_of(&lab->model)->retro.step, RETRO_TIMELINE);
         close_lab(lab);
     }
 }
@@ -371,11 +360,11 @@ static void leaving_asks_for_confirmation_once(void **state)
     press(lab, KEY_CODE_ESCAPE);
     assert_int_equal(lab->model.field.used, 0);
     press(lab, KEY_CODE_ESCAPE);
-    assert_int_equal(lab->model.screen, PLACE_CONSOLE);
-    assert_shows(lab, "Esc again to abandon");
+    assert_int_equal(lab->model.screen, &drill_screen);
+    assert_shows(lab, "Esc again to leave");
     press(lab, KEY_CODE_ESCAPE);
-    assert_int_equal(lab->model.screen, PLACE_INCIDENT_LIST);
-    assert_null(on_call_of(&lab->model)->oncall);
+    assert_string_equal(lab->model.screen->name, "calls");
+    assert_null(drill_view_of(&lab->model)->drill);
     close_lab(lab);
 }
 
@@ -404,7 +393,7 @@ static void two_digits_choose_an_incident(void **state)
     assert_non_null(strstr(page_row(lab, 2), "One in four requests hangs."));
     type(lab, "4"); /* There is no 114, so it starts a new number. */
     press(lab, KEY_CODE_ENTER);
-    assert_memory_equal(oncall_incident(on_call_of(&lab->model)->oncall)->id, "04-", 3);
+    assert_memory_equal(oncall_incident(advanced_get_console(&lab->model))->id, "04-", 3);
     close_lab(lab);
 }
 
@@ -427,12 +416,12 @@ static void an_alert_shows_its_threshold(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_true(on_call_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/01-error-pages"));
+    assert_true(advanced_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/01-error-pages", 0));
     pass_seconds(lab, 10);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "error rate of lb-1 is above 5%");
     enter_line(lab, "wait");
-    assert_shows(lab, "▶▶ +0:00");
+    assert_shows(lab, "▶▶ +0:0");
     close_lab(lab);
 }
 
@@ -450,7 +439,7 @@ int main(void)
         cmocka_unit_test(a_redis_setting_and_its_value_can_be_clicked),
         cmocka_unit_test(a_click_keeps_the_line_that_is_being_typed),
         cmocka_unit_test(korean_input_mode_gets_a_notice),
-        cmocka_unit_test(the_stored_retrospective_has_the_outcome),
+        cmocka_unit_test(undo_takes_back_a_change),
         cmocka_unit_test(no_text_is_truncated),
         cmocka_unit_test(leaving_asks_for_confirmation_once),
         cmocka_unit_test(the_list_shows_only_symptoms),
