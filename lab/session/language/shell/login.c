@@ -31,7 +31,7 @@ void login_enter(struct shell *shell, const char *host)
 {
     if (shell->caller_count == CALLERS_MAX)
         memmove(shell->callers, shell->callers + 1, --shell->caller_count * sizeof *shell->callers);
-    if (shell->host[0] && !shell->forgets_callers) {
+    if (shell->host[0]) {
         struct shell_caller *caller = &shell->callers[shell->caller_count++];
         memcpy(caller->host, shell->host, sizeof caller->host);
         memcpy(caller->directory, shell->directory, sizeof caller->directory);

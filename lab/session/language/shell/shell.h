@@ -117,7 +117,6 @@ struct shell {
     char home[NAME_BYTES]; /* The host of the first login, or "" for the workstation. */
     struct shell_caller callers[CALLERS_MAX]; /* `exit` returns to the last, or else to `home`. */
     uint32_t caller_count;
-    bool forgets_callers; /* The line was stored by 0.14.0 or earlier, whose `exit` went home. */
     struct redis_connection redis;
     struct mysql_connection mysql;
     struct shell_upload upload;

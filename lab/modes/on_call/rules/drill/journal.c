@@ -59,9 +59,7 @@ void drill_journal_append_line(struct drill *drill, const char *line)
     else if (shell_is_editing(shell))
         drill_journal_append(drill, DRILL_INPUT_BUFFER, shell->editor.text);
 
-    shell->forgets_callers = drill->replays_old_line;
-    drill_journal_append(drill, drill->replays_old_line ? DRILL_INPUT_OLD_LINE : DRILL_INPUT_LINE,
-                         line);
+    drill_journal_append(drill, DRILL_INPUT_LINE, line);
 }
 
 const struct text *drill_journal_get(const struct drill *drill)
@@ -120,10 +118,7 @@ static void drill_journal_apply(struct drill *drill, struct drill_input *input)
     struct shell_editor *editor = &drill_shell(drill)->editor;
     switch (input->kind) {
     case DRILL_INPUT_LINE:
-    case DRILL_INPUT_OLD_LINE:
-        drill->replays_old_line = input->kind == DRILL_INPUT_OLD_LINE;
         drill_submit_line(drill, input->text);
-        drill->replays_old_line = false;
         break;
     case DRILL_INPUT_CANCEL:
         drill_cancel(drill);
@@ -170,9 +165,8 @@ static bool drill_journal_is_due(const struct drill *drill, const struct drill_i
         return false;
 
     /* In another version, the previous command or the page may take longer than it did. */
-    const bool needs_prompt = input->kind == DRILL_INPUT_LINE ||
-                              input->kind == DRILL_INPUT_OLD_LINE ||
-                              input->kind == DRILL_INPUT_ACKNOWLEDGE;
+    const bool needs_prompt =
+        input->kind == DRILL_INPUT_LINE || input->kind == DRILL_INPUT_ACKNOWLEDGE;
     return !needs_prompt || !drill_busy(drill);
 }
 

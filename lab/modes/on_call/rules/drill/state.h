@@ -171,7 +171,6 @@ struct drill_action_record {
 /* The letters are stored with the learner's progress. */
 enum drill_input_kind {
     DRILL_INPUT_LINE = 't',
-    DRILL_INPUT_OLD_LINE = 'l', /* Up to 0.14.0, `exit` returned to the first host. */
     DRILL_INPUT_CANCEL = 'c',
     DRILL_INPUT_DISCARD = 'd',
     DRILL_INPUT_HINT = 'h',
@@ -218,9 +217,8 @@ struct drill {
 
     bool has_failed_here; /* A failed test of exactly this state has just been undone. */
     uint32_t repeats;     /* How often the last line has been typed in a row. */
-    bool replays_old_line;
-    bool is_futile;  /* Enter would offer that line once more. */
-    bool is_working; /* The value of `busy`. */
+    bool is_futile;       /* Enter would offer that line once more. */
+    bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
     const struct drill_rule *symptom; /* NULL unless the drill hides its cause. */
     const char *hinted;               /* The name of the advice whose hint has been shown. */

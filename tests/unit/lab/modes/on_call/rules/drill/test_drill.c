@@ -77,27 +77,6 @@ static void enter_adapts_the_command_to_the_host_and_the_prompt(void **state)
     drill_close(drill);
 }
 
-/* The journal is in the format of 0.14.0, whose `exit` returned to the first host. */
-static void a_stored_journal_keeps_the_exit_of_its_version(void **state)
-{
-    struct drill *drill = open_drill("replica"), *restored = open_drill("replica");
-    (void)state;
-    drill_journal_replay(drill, "l 0 11\nssh redis-2\nl 0 9\nssh app-1\nl 0 4\nexit\n");
-    assert_string_equal(drill_shell(drill)->host, "redis-1");
-
-    type_line(drill, "ssh app-1");
-    type_line(drill, "ssh redis-2");
-    type_line(drill, "exit");
-    assert_string_equal(drill_shell(drill)->host, "app-1");
-
-    drill_journal_replay(restored, drill_journal_get(drill)->at);
-    type_line(restored, "exit");
-    assert_string_equal(drill_shell(restored)->host, "redis-1");
-    assert_int_equal(drill_shell(restored)->caller_count, 0);
-    drill_close(drill);
-    drill_close(restored);
-}
-
 static void saving_output_is_no_change_in_an_incident(void **state)
 {
     struct drill *drill = open_drill("site-down");
@@ -540,7 +519,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(enter_adapts_the_command_to_the_host_and_the_prompt),
-        cmocka_unit_test(a_stored_journal_keeps_the_exit_of_its_version),
         cmocka_unit_test(saving_output_is_no_change_in_an_incident),
         cmocka_unit_test(enter_leaves_several_logins_one_by_one),
         cmocka_unit_test(the_clock_stops_when_nothing_is_in_progress),
