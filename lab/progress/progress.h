@@ -208,9 +208,6 @@ struct saved_call {
 /* `page`: the retrospective as Markdown, with the notes. */
 bool progress_call(struct progress *progress, const struct saved_call *call, const char *page,
                    uint64_t now_ms);
-/* Of one incident (NULL: of all), the newest first.  Returns how many there are. */
-uint32_t progress_calls(struct progress *progress, const char *incident, struct saved_call *to,
-                        uint32_t most);
 
 /* Stores the pass of a drill or an incident. It is marked as long as every pass has needed hints.
  */

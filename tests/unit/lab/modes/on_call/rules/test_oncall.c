@@ -64,13 +64,13 @@ static void assert_incident_is_saved(struct oncall *oncall)
 {
     static char exported[1 << 16];
     char path[128];
-    struct saved_call call;
+    int64_t minutes;
     struct text text = TEXT(exported);
     snprintf(path, sizeof path, "%s/progress.db", incident_folder);
     struct progress *progress = progress_open(path, 1000);
     assert_true(oncall_store_progress(oncall, progress, 1000, 2000));
-    assert_int_equal(progress_calls(progress, NULL, &call, 1), 1);
-    assert_int_equal(call.started_ms, 1000);
+    assert_true(oncall_find_outcome(progress, oncall_incident(oncall)->id, &minutes));
+    assert_in_range(minutes, 1, 10);
     text_clear(&text);
     assert_true(progress_export(progress, append_line, &text));
     assert_says(exported, "outage-progress 5\n");
