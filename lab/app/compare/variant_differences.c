@@ -195,7 +195,10 @@ unsigned comparison_list_differences(const struct model *model,
     /* Any figure of the summary could give away the answer to an open guess. */
     const bool is_shown = !session_hides(model->session);
     unsigned count = is_shown ? list_impact_differences(model, items) : 0;
+    /* A file's own variants were written to show its watched metric, unlike a later split. */
+    const bool is_from_start = variants_get_split(model)->time_ns == 0;
+    count += is_from_start && make_watched_item(model, &items[count]);
     count += is_shown && make_latency_item(model, &items[count]);
     count += make_cost_item(model, &items[count]);
-    return count + make_watched_item(model, &items[count]);
+    return count + (!is_from_start && make_watched_item(model, &items[count]));
 }

@@ -48,7 +48,7 @@ static void a_click_opens_a_listed_world(void **state)
 static void a_small_screen_shows_the_first_watched_metric(void **state)
 {
     (void)state;
-    static const char *const cases[][2] = {{"db-connect", "p50"},
+    static const char *const cases[][2] = {{"db-connect", "typical p99"},
                                            {"gap-lock", "sign-up: deadlocks"},
                                            {"likes", "likes: sum"},
                                            {"presence", "redis: keys 200 → 0"},
