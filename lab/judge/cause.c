@@ -1,6 +1,9 @@
 /* Finds the component behind a failed goal. See cause.h. */
 #include "lab/judge/cause.h"
 
+#include <stdlib.h>
+
+#include "lab/base/files/alloc.h"
 #include "sim/client/request_facts.h"
 #include "sim/ledger/write_totals.h"
 
@@ -42,6 +45,42 @@ static const struct words judge_loss_labels[LOST_CAUSES] = {
 
 static const struct words judge_other_loss = {{"lost writes", "쓰기 유실"}};
 
+static struct failure_cause judge_cause_choose(struct request_facts facts)
+{
+    if (facts.failure.reason == REASON_NONE)
+        return facts.blocker;
+    return facts.failure;
+}
+
+struct judge_cause judge_cause_find_root(struct world *world)
+{
+    const struct failure_cause recorded = judge_cause_choose(request_facts_compute(world));
+    struct judge_cause cause = {recorded.component,
+                                .label = &judge_request_labels[recorded.reason]};
+    if (!cause.component)
+        return cause;
+
+    struct look *snapshot = xcalloc(1, sizeof *snapshot);
+    look_take(snapshot, world, NULL, NULL);
+    const struct part *client = NULL;
+    for (uint32_t i = 0; !client && i < snapshot->part_count; i++) {
+        const struct client_facts *facts = &snapshot->parts[i].facts;
+        if (facts->failure.component == cause.component ||
+            facts->blocker.component == cause.component)
+            client = &snapshot->parts[i];
+    }
+
+    const struct root_cause root = root_causes_of_client(snapshot, client, recorded).list[0];
+    if (root.component) {
+        cause = (struct judge_cause){root.component->id, .impairment = root.impairment};
+        if (root.reason != REASON_NONE)
+            cause.label = &judge_request_labels[root.reason];
+    }
+    look_release(snapshot);
+    free(snapshot);
+    return cause;
+}
+
 void judge_cause_sample(struct judge_cause_tally *tally, const struct judge_sum *sum,
                         struct world *world)
 {
@@ -57,10 +96,7 @@ void judge_cause_sample(struct judge_cause_tally *tally, const struct judge_sum 
     if (is_stale && tally->votes)
         return;
 
-    const struct request_facts facts = request_facts_compute(world);
-    struct failure_cause cause = facts.failure;
-    if (cause.reason == REASON_NONE)
-        cause = facts.blocker;
+    const struct failure_cause cause = judge_cause_choose(request_facts_compute(world));
     if (cause.reason == REASON_NONE || !cause.component)
         return;
 
@@ -90,16 +126,20 @@ enum ledger_cause judge_cause_find_loss(struct world *world, uint32_t *component
     return cause;
 }
 
-struct judge_cause judge_cause_find(const struct judge_cause_tally *tally,
-                                    const struct judge_sum *sum, struct world *world)
+struct judge_cause judge_cause_describe_loss(struct world *world)
 {
-    struct judge_cause cause = {tally->cause.component, &judge_request_labels[tally->cause.reason]};
-    if (!judge_sum_counts(sum, world, JUDGE_DATA_METRICS))
-        return cause;
-
+    struct judge_cause cause = {.label = &judge_other_loss};
     const enum ledger_cause loss = judge_cause_find_loss(world, &cause.component);
-    cause.label = &judge_other_loss;
     if (cause.component && judge_loss_labels[loss].in[LANGUAGE_EN])
         cause.label = &judge_loss_labels[loss];
     return cause;
+}
+
+struct judge_cause judge_cause_find(const struct judge_cause_tally *tally,
+                                    const struct judge_sum *sum, struct world *world)
+{
+    if (judge_sum_counts(sum, world, JUDGE_DATA_METRICS))
+        return judge_cause_describe_loss(world);
+    return (struct judge_cause){tally->cause.component,
+                                .label = &judge_request_labels[tally->cause.reason]};
 }

@@ -12,7 +12,19 @@ bool judge_goal_open(struct judge_goal *goal, struct world *world, const char *c
                      struct error *error)
 {
     goal->failing_since_ns = TIME_NEVER;
-    return judge_sum_resolve(&goal->sum, world, condition, error);
+    if (!language_split(&goal->condition, condition, 0, error))
+        return false;
+
+    struct condition_reader reader = condition_open(&goal->condition, 0, goal->condition.count);
+    while (condition_next_term(&reader)) {
+        if (!condition_check_comparison(&reader, error))
+            return false;
+        struct judge_sum *sum = &goal->comparisons[reader.index].sum;
+        sum->allows_absent = goal->allows_absent;
+        if (!judge_sum_resolve_term(sum, world, &reader, error))
+            return false;
+    }
+    return true;
 }
 
 static uint64_t judge_goal_time_after_fault(const struct judge_goal *goal, uint64_t time_ns)
@@ -24,34 +36,44 @@ static uint64_t judge_goal_time_after_fault(const struct judge_goal *goal, uint6
     return (time_ns - goal->fault_ns) / SECOND_NS * SECOND_NS;
 }
 
+static bool judge_goal_test(struct judge_goal *goal, struct world *world)
+{
+    struct condition_reader reader = condition_open(&goal->condition, 0, goal->condition.count);
+    while (condition_next_term(&reader)) {
+        struct judge_comparison *term = &goal->comparisons[reader.index];
+        struct value value;
+        const bool is_known = judge_sum_read(&term->sum, world, &value);
+        if (goal->within_ns && term->sum.terms[0].form == METRIC_SINCE) {
+            const int64_t total = value.number;
+            value.number -= term->previous_total;
+            term->previous_total = total;
+        }
+
+        const bool is_peak = is_known && (!term->is_known || value.number > term->value.number);
+        if (goal->within_ns || !term->sum.is_peak || is_peak) {
+            term->value = value;
+            term->is_known = is_known;
+        }
+        condition_record(&reader, term->is_known && judge_sum_holds(&term->sum, term->value));
+    }
+    return reader.holds;
+}
+
 static void judge_goal_sample_value(struct judge_goal *goal, struct world *world)
 {
-    struct value value;
-    const bool is_known = judge_sum_read(&goal->sum, world, &value);
-    if (!goal->sum.is_peak ||
-        (is_known && (!goal->is_known || value.number > goal->measured.number))) {
-        goal->measured = value;
-        goal->is_known = is_known;
-    }
-
-    goal->passed = goal->is_known && judge_sum_holds(&goal->sum, goal->measured);
+    goal->passed = judge_goal_test(goal, world);
+    goal->measured = goal->comparisons[0].value;
+    goal->is_known = goal->comparisons[0].is_known;
     if (goal->failing_since_ns == TIME_NEVER)
         goal->failing_since_ns = world->now_ns;
 }
 
 static void judge_goal_sample_recovery(struct judge_goal *goal, struct world *world)
 {
-    struct value value;
-    const bool is_known = judge_sum_read(&goal->sum, world, &value);
-    if (goal->sum.terms[0].form == METRIC_SINCE) {
-        const int64_t total = value.number;
-        value.number -= goal->previous_total;
-        goal->previous_total = total;
-    }
+    const bool holds = judge_goal_test(goal, world);
     if (world->now_ns <= goal->fault_ns)
         return;
 
-    const bool holds = is_known && judge_sum_holds(&goal->sum, value);
     if (!holds && goal->holds_since_ns != TIME_NEVER)
         goal->failing_since_ns = world->now_ns;
     if (!holds)
@@ -62,8 +84,8 @@ static void judge_goal_sample_recovery(struct judge_goal *goal, struct world *wo
     /* A condition that came true too late keeps the last value with which it failed. */
     goal->passed = judge_goal_time_after_fault(goal, goal->holds_since_ns) <= goal->within_ns;
     if (goal->passed || !holds) {
-        goal->measured = value;
-        goal->is_known = is_known;
+        goal->measured = goal->comparisons[0].value;
+        goal->is_known = goal->comparisons[0].is_known;
     }
 }
 
@@ -81,9 +103,9 @@ void judge_goal_sample(struct judge_goal *goal, struct world *world)
         return;
     }
     if (is_counted)
-        judge_cause_sample(&goal->tally, &goal->sum, world);
+        judge_cause_sample(&goal->tally, &goal->comparisons[0].sum, world);
     if (world->now_ns == goal->check_ns)
-        goal->cause = judge_cause_find(&goal->tally, &goal->sum, world);
+        goal->cause = judge_cause_find(&goal->tally, &goal->comparisons[0].sum, world);
 }
 
 uint64_t judge_goal_measure_recovery(const struct judge_goal *goals, uint32_t count)

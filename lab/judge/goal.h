@@ -4,23 +4,31 @@
 
 #include "lab/judge/cause.h"
 
-struct judge_goal {
-    /* The caller sets the times and `sum.allows_absent` in a zeroed goal, and then opens it. */
+struct judge_comparison {
     struct judge_sum sum;
+    bool is_known;
+    struct value value;
+    int64_t previous_total;
+};
+
+struct judge_goal {
+    /* The caller sets the times and `allows_absent` in a zeroed goal, and then opens it. */
+    bool allows_absent;
     uint64_t from_ns, check_ns; /* The samples after the first count, and the second one decides. */
     /* With a time limit, the goal must hold in every second from `within_ns` after `fault_ns` on. A
      * `.since` then counts from the previous sample. */
     uint64_t within_ns, fault_ns;
 
     bool passed;
-    bool is_known; /* A goal without a value fails. */
-    struct value measured;
+    bool is_known;             /* A goal without a value fails. */
+    struct value measured;     /* The value and the cause are those of the first comparison. */
     uint64_t failing_since_ns; /* TIME_NEVER while it passes. */
     /* With a time limit, this is when the condition last became true, or TIME_NEVER. */
     uint64_t holds_since_ns;
     struct judge_cause cause; /* It is set at `check_ns` if the goal has failed. */
 
-    int64_t previous_total;
+    struct command condition;
+    struct judge_comparison comparisons[CONDITION_MAX_COMPARISONS];
     struct judge_cause_tally tally;
 };
 

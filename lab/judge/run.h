@@ -6,7 +6,7 @@
  *     judge_run_open(&run, &trial);
  *     while (!judge_run_step(&run, RUNNER_SLICE_EVENTS))     or from a runner's `step`
  *         continue;
- *     ... run.verdict, judge_run_read_impact(&run), trial.goals[i].cause ...
+ *     ... run.verdict, judge_run_read_impact(&run), run.cause ...
  *     judge_run_close(&run);
  *
  * The run pauses at each stop, after all events of that instant. Its owner acts and measures only
@@ -30,6 +30,7 @@ struct judge_trial {
     const char *fault;              /* An optional line that schedules a fault. */
     const char *change;             /* Optional lines, which act once the system is built. */
     uint64_t fault_ns;              /* The summary counts from here, or from the run's start. */
+    bool finds_cause;               /* It costs a summary at each stop, and one snapshot. */
 
     void *owner;
     uint64_t first_stop_ns;
@@ -57,6 +58,8 @@ struct judge_run {
     struct judge_goal *goals;
     uint32_t goal_count;
     struct impact before_fault;
+    /* Why writes were lost, or else the root cause at the first stop at which users suffered. */
+    struct judge_cause cause;
 
     uint64_t stop_ns, sampled_ns;
     uint64_t script_end_ns; /* TIME_NEVER if the script's `run` lines decide. */

@@ -6,7 +6,6 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
-#include "lab/judge/condition.h"
 
 static bool add_term(struct world *world, struct judge_sum *sum, const char *name,
                      struct error *error)
@@ -65,37 +64,13 @@ static bool judge_sum_skips_term(const struct judge_sum *sum, const struct world
     return sum->allows_absent && strcmp(owner, "world") != 0 && !component_find(world, owner);
 }
 
-static bool judge_sum_read_operand(struct judge_reader *reader, unsigned word, enum judge_side side,
-                                   struct value *value)
+bool judge_sum_resolve_term(struct judge_sum *sum, struct world *world,
+                            const struct condition_reader *reader, struct error *error)
 {
-    *value = *(const struct value *)reader->owner;
-    if (side == JUDGE_RIGHT) {
-        *value = (struct value){.unit = UNIT_TEXT};
-        text_add(&TEXT(value->words), command_word(reader->words, word));
-    }
-    return true;
-}
-
-static bool judge_sum_compare(const struct judge_sum *sum, struct value value, struct error *error)
-{
-    struct judge_reader reader = {.words = &sum->condition,
-                                  .owner = &value,
-                                  .read_operand = judge_sum_read_operand,
-                                  .metric_flags = sum->metric_flags};
-    const bool holds = judge_holds(&reader, 0, sum->condition.count);
-    *error = reader.error;
-    return holds;
-}
-
-bool judge_sum_resolve(struct judge_sum *sum, struct world *world, const char *condition,
-                       struct error *error)
-{
+    const struct command *words = reader->words;
     char terms[COMMAND_BYTES] = "", *rest = NULL;
-    if (!language_split(&sum->condition, condition, 0, error))
-        return false;
-
     sum->unit = UNIT_COUNT;
-    text_add(&TEXT(terms), command_word(&sum->condition, 0));
+    text_add(&TEXT(terms), command_word(words, reader->first));
     for (const char *term = strtok_r(terms, "+", &rest); term; term = strtok_r(NULL, "+", &rest)) {
         if (strncmp(term, "*.", 2) == 0) {
             if (!add_wildcard_terms(world, sum, term + 2, error))
@@ -104,14 +79,31 @@ bool judge_sum_resolve(struct judge_sum *sum, struct world *world, const char *c
             return false;
         }
     }
-    if (sum->condition.count == 1)
+    if (words->count == 1)
         return true;
 
+    unsigned end = reader->first + 3;
+    if (!language_operator(words, reader->first + 1, &sum->limit.operator, error))
+        return false;
+    if (language_metric_number(command_word(words, end - 1), sum->unit, sum->metric_flags,
+                               &sum->limit.number, error) &&
+        condition_read_tolerance(words, sum->unit, &sum->limit, &end, error))
+        return end == reader->end || error_set(error, ERROR_EXTRA_WORD, (uint16_t)end,
+                                               command_word(words, end), CONDITION_USAGE);
+
     /* Without a term the unit is unknown, and only a plain count can be compared with 0. */
-    judge_sum_compare(sum, (struct value){.unit = sum->unit}, error);
-    if (error->id && !sum->count)
-        sum->allows_absent = false;
-    return !error->id || !sum->count;
+    sum->allows_absent = false;
+    return !sum->count;
+}
+
+bool judge_sum_resolve(struct judge_sum *sum, struct world *world, const char *condition,
+                       struct error *error)
+{
+    struct command words;
+    if (!language_split(&words, condition, 0, error))
+        return false;
+    const struct condition_reader whole = {.words = &words, .end = words.count};
+    return judge_sum_resolve_term(sum, world, &whole, error);
 }
 
 bool judge_sum_read(const struct judge_sum *sum, struct world *world, struct value *value)
@@ -131,7 +123,7 @@ bool judge_sum_read(const struct judge_sum *sum, struct world *world, struct val
 
 bool judge_sum_holds(const struct judge_sum *sum, struct value value)
 {
-    return judge_sum_compare(sum, value, &(struct error){0});
+    return condition_compare(value.number, sum->limit.number, &sum->limit);
 }
 
 bool judge_sum_counts(const struct judge_sum *sum, const struct world *world, const char *names)

@@ -2,6 +2,7 @@
 #ifndef LAB_JUDGE_SUM_H
 #define LAB_JUDGE_SUM_H
 
+#include "lab/session/language/condition_reader.h"
 #include "lab/session/session.h"
 
 #define JUDGE_SUM_TERMS 64
@@ -13,12 +14,15 @@ struct judge_sum {
     bool is_peak; /* The caller tracks the peak of the whole sum. */
     enum unit unit;
     unsigned metric_flags;
-    struct command condition;
+    struct condition limit;
 };
 
 /* Resolves "SUM OP VALUE", or a sum alone. `sum` is zeroed, except for `allows_absent`. */
 bool judge_sum_resolve(struct judge_sum *sum, struct world *world, const char *condition,
                        struct error *error);
+/* Does the same for the reader's current term. */
+bool judge_sum_resolve_term(struct judge_sum *sum, struct world *world,
+                            const struct condition_reader *reader, struct error *error);
 /* Returns false if no term has a value. */
 bool judge_sum_read(const struct judge_sum *sum, struct world *world, struct value *value);
 /* Returns whether the condition holds if the sum has this value. */

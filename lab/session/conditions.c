@@ -1,10 +1,10 @@
 /* Parses conditions such as `METRIC OP VALUE` and evaluates them in a session's variants. */
+#include "lab/session/conditions.h"
+
 #include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>
-
-#define USAGE "METRIC OP VALUE [within W]"
 
 /* Parses a text operand. A value that the metric can never have is rejected as a typo. */
 static bool parse_text_operand(struct session *session, const struct command *command,
@@ -58,23 +58,6 @@ static bool parse_right_operand(struct session *session, uint32_t variant,
     return false;
 }
 
-static bool parse_tolerance(struct session *session, const struct command *command, unsigned word,
-                            struct condition *condition, struct error *error)
-{
-    const struct metric *left =
-        session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
-    const char *operand = command_word(command, word + 1);
-    size_t bytes = strlen(operand);
-    if (bytes == 0)
-        return error_set(error, ERROR_MISSING_WORD, (uint16_t)word, "within", USAGE);
-    condition->within_percent = operand[bytes - 1] == '%';
-    enum unit unit = condition->within_percent ? UNIT_PERCENT : left->unit;
-    if (language_number(operand, unit, &condition->within, error))
-        return true;
-    error->word = (uint16_t)(word + 1);
-    return false;
-}
-
 bool condition_read(struct session *session, uint32_t variant, const struct command *command,
                     unsigned word, struct condition *condition, unsigned *end, struct error *error)
 {
@@ -83,7 +66,7 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
     memset(condition, 0, sizeof *condition);
     if (command->count < word + 3)
         return error_set(error, ERROR_MISSING_WORD, (uint16_t)(command->count - 1),
-                         command_word(command, command->count - 1u), USAGE);
+                         command_word(command, command->count - 1u), CONDITION_USAGE);
     if (!metric_word(session, command, word, &left_variant, &written, &condition->left, error))
         return false;
     condition->left_variant = (int32_t)left_variant;
@@ -91,14 +74,8 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
         !parse_right_operand(session, variant, command, word + 2, condition, error))
         return false;
     *end = word + 3;
-    bool has_tolerance = strcmp(command_word(command, *end), "within") == 0;
-    if (has_tolerance && condition->operator!= OP_NEAR)
-        return error_set(error, ERROR_EXTRA_WORD, (uint16_t)*end, "within",
-                         "METRIC ~= VALUE within W");
-    if (has_tolerance && !parse_tolerance(session, command, *end, condition, error))
-        return false;
-    *end += has_tolerance ? 2 : 0;
-    return true;
+    const enum unit unit = session_metric_row(session, left_variant, condition->left)->unit;
+    return condition_read_tolerance(command, unit, condition, end, error);
 }
 
 /* --- Evaluation ------------------------------------------------------------------------------- */
@@ -119,4 +96,29 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
     if (unit_is_words((enum unit)found->unit))
         return (strcmp(found->words, right.words) == 0) == (condition->operator== OP_EQUAL);
     return condition_compare(found->number, right.number, condition);
+}
+
+bool condition_evaluate(struct session *session, uint32_t variant, const struct command *command,
+                        unsigned first, struct condition_result *result, struct error *error)
+{
+    struct condition_reader reader = condition_open(command, first, command->count);
+    while (condition_next_term(&reader)) {
+        if (!condition_check_comparison(&reader, error))
+            return false;
+        struct comparison_result *term = &result->comparisons[reader.index];
+        if (!condition_read(session, variant, command, reader.first, &term->condition, &result->end,
+                            error))
+            return false;
+        if (result->end < reader.end && reader.end < command->count)
+            return error_set(error, ERROR_EXTRA_WORD, (uint16_t)result->end,
+                             command_word(command, result->end), CONDITION_USAGE);
+
+        condition_record(&reader, condition_holds(session, variant, &term->condition, &term->value,
+                                                  &term->is_known));
+        if (reader.index == 0 || (uint32_t)term->condition.left_variant == variant)
+            result->variant = (uint32_t)term->condition.left_variant;
+    }
+    result->count = (unsigned)reader.index + 1;
+    result->holds = reader.holds;
+    return true;
 }

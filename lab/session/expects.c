@@ -1,6 +1,7 @@
 /*
  * Expects and goals: a condition is looked at, in each variant or in one, and remembered.
  */
+#include "lab/session/conditions.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>
@@ -29,21 +30,25 @@ static void words_join(struct text *text, const struct command *command, unsigne
     language_join(text, &part);
 }
 
-static void look(struct session *session, const struct call *call, uint32_t variant,
-                 const struct condition *condition, unsigned from, unsigned end, const char *reason)
+static void look(struct session *session, const struct call *call,
+                 const struct condition_result *result, unsigned from, const char *reason)
 {
     struct expectation *expectation = expectation_new(session);
     struct text found = TEXT(expectation->found);
-    bool known;
     expectation->line = call->command->line;
-    expectation->variant = (int32_t)variant;
-    expectation->held = condition_holds(session, variant, condition, &expectation->value, &known);
-    expectation->known = known;
+    expectation->variant = (int32_t)result->variant;
+    expectation->held = result->holds;
+    expectation->value = result->comparisons[0].value;
+    expectation->known = result->comparisons[0].is_known;
     expectation->early =
         call->source == SOURCE_FILE && session->has_run && session_now(session) == 0;
-    words_join(&TEXT(expectation->words), call->command, from, end);
-    text_clear(&found);
-    found_add(&found, &expectation->value, known, session->options.language);
+    words_join(&TEXT(expectation->words), call->command, from, result->end);
+    for (unsigned i = 0; i < result->count; i++) {
+        const struct comparison_result *term = &result->comparisons[i];
+        if (i > 0)
+            text_add(&found, ", ");
+        found_add(&found, &term->value, term->is_known, session->options.language);
+    }
     text_add(&TEXT(expectation->reason), reason);
     const struct session_output *output = &session->options.output;
     if (output->expect)
@@ -54,13 +59,15 @@ static void look(struct session *session, const struct call *call, uint32_t vari
 static bool look_in_each(struct session *session, struct call *call, unsigned from,
                          const char *usage, const char *reason)
 {
-    struct condition conditions[VARIANTS_MAX];
+    struct condition_result results[VARIANTS_MAX];
     const struct command *command = call->command;
     unsigned end = 0;
     for (uint32_t i = 0; i < session->variant_count; i++)
-        if ((call->mask & 1u << i) &&
-            !condition_read(session, i, command, from, &conditions[i], &end, call->error))
-            return false;
+        if (call->mask & 1u << i) {
+            if (!condition_evaluate(session, i, command, from, &results[i], call->error))
+                return false;
+            end = results[i].end;
+        }
     if (!reason && end < command->count && !command->words[end].quoted)
         return error_set(call->error, ERROR_EXTRA_WORD, (uint16_t)end, command_word(command, end),
                          usage);
@@ -70,11 +77,10 @@ static bool look_in_each(struct session *session, struct call *call, unsigned fr
                          usage);
     uint32_t looked = 0; /* those that are named may be others than those of the mask */
     for (uint32_t i = 0; i < session->variant_count; i++) {
-        if (!(call->mask & 1u << i) || (looked & 1u << conditions[i].left_variant))
+        if (!(call->mask & 1u << i) || (looked & 1u << results[i].variant))
             continue;
-        looked |= 1u << conditions[i].left_variant;
-        look(session, call, (uint32_t)conditions[i].left_variant, &conditions[i], from, end,
-             reason ? reason : command_word(command, end));
+        looked |= 1u << results[i].variant;
+        look(session, call, &results[i], from, reason ? reason : command_word(command, end));
     }
     return true;
 }
@@ -91,7 +97,10 @@ bool act_goal(struct session *session, struct call *call)
     const char *usage = lab_command_find("goal")->usage;
     bool in_all = strcmp(command_word(call->command, 4), "in-all") == 0; /* of an incident */
     bool is_lasting = strcmp(command_word(call->command, 4), "lasting") == 0;
-    if (call->command->count == 4 + (in_all || is_lasting) && !call->command->words[1].quoted)
+    int comparison;
+    condition_find_comparison(call->command, 1, &comparison);
+    if ((comparison >= 0 || call->command->count == 4 + (in_all || is_lasting)) &&
+        !call->command->words[1].quoted)
         return true;
     if (call->command->count < 5)
         return error_set(call->error, ERROR_MISSING_WORD, (uint16_t)(call->command->count - 1),

@@ -9,6 +9,7 @@
 #include "lab/course/experiment/loader.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/session/snapshot/metric_name.h"
+#include "lab/session/language/condition_reader.h"
 
 #define LABEL_MAX_WIDTH 40
 #define TEXT_MAX_WIDTH  300
@@ -323,13 +324,21 @@ bool loader_read_condition(struct experiment_loader *loader, const char *text,
                            struct experiment_condition *condition)
 {
     struct command command;
-    uint16_t comparison;
-    if (!language_split(&command, text, 0, &loader->error) || command.count < 3 ||
-        !language_operator(&command, 1, &comparison, &loader->error))
+    if (!language_split(&command, text, 0, &loader->error))
         return loader_fail_with_error(loader, ERROR_EXPLORE_CONDITION, text, NULL);
+
+    struct condition_reader reader = condition_open(&command, 0, command.count);
+    while (condition_next_term(&reader)) {
+        if (!condition_check_comparison(&reader, &loader->error) ||
+            !language_operator(&command, reader.first + 1, &(uint16_t){0}, &loader->error))
+            return loader_fail_with_error(loader, ERROR_EXPLORE_CONDITION, text, NULL);
+        if (loader_add_measured_metric(loader, command_word(&command, reader.first)) ==
+            EXPERIMENT_NONE)
+            return false;
+    }
     *condition = (struct experiment_condition){loader_copy_string(loader, text, strlen(text)),
                                                loader->command.line};
-    return loader_add_measured_metric(loader, command_word(&command, 0)) != EXPERIMENT_NONE;
+    return true;
 }
 
 bool loader_add_condition(struct experiment_loader *loader, const char *text, int *index)

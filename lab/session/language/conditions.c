@@ -3,7 +3,7 @@
  * is now, the session knows.
  */
 #include "lab/base/errors.h"
-#include "lab/session/language/language.h"
+#include "lab/session/language/condition_reader.h"
 
 #include <string.h>
 
@@ -88,6 +88,93 @@ bool language_is_metric(const struct command *command, unsigned word)
     const char *words = command_word(command, word);
     return !command->words[word].quoted && words[0] >= 'a' && words[0] <= 'z' &&
            words[strcspn(words, ".")] == '.';
+}
+
+bool condition_read_tolerance(const struct command *words, enum unit unit,
+                              struct condition *condition, unsigned *end, struct error *error)
+{
+    const char *operand = command_word(words, *end + 1);
+    if (strcmp(command_word(words, *end), "within") != 0)
+        return true;
+    if (condition->operator!= OP_NEAR)
+        return error_set(error, ERROR_EXTRA_WORD, (uint16_t)*end, "within",
+                         "METRIC ~= VALUE within W");
+    if (!*operand)
+        return error_set(error, ERROR_MISSING_WORD, (uint16_t)*end, "within", CONDITION_USAGE);
+
+    condition->within_percent = operand[strlen(operand) - 1] == '%';
+    if (condition->within_percent)
+        unit = UNIT_PERCENT;
+    *end += 2;
+    if (language_number(operand, unit, &condition->within, error))
+        return true;
+    error->word = (uint16_t)(*end - 1);
+    return false;
+}
+
+/* --- and, or, not ----------------------------------------------------------------------------- */
+
+static bool condition_has_keyword(const struct command *words, unsigned index, const char *keyword)
+{
+    return strcmp(command_word(words, index), keyword) == 0 && !words->words[index].quoted;
+}
+
+struct condition_reader condition_open(const struct command *words, unsigned first, unsigned end)
+{
+    return (struct condition_reader){
+        .words = words, .next = first, .limit = end, .index = -1, .group_holds = true};
+}
+
+bool condition_next_term(struct condition_reader *reader)
+{
+    const struct command *words = reader->words;
+    if (reader->next > reader->limit)
+        return false;
+    if (++reader->index > 0 && condition_has_keyword(words, reader->end, "or")) {
+        reader->earlier_group_holds = reader->holds;
+        reader->group_holds = true;
+    }
+
+    reader->is_needed = reader->group_holds && !reader->earlier_group_holds;
+    reader->is_negated = condition_has_keyword(words, reader->next, "not");
+    reader->first = reader->end = reader->next + reader->is_negated;
+    while (reader->end < reader->limit && !condition_has_keyword(words, reader->end, "and") &&
+           !condition_has_keyword(words, reader->end, "or"))
+        reader->end++;
+    reader->next = reader->end + 1;
+    return true;
+}
+
+void condition_record(struct condition_reader *reader, bool term_holds)
+{
+    reader->group_holds = reader->group_holds && term_holds != reader->is_negated;
+    reader->holds = reader->earlier_group_holds || reader->group_holds;
+}
+
+bool condition_check_comparison(const struct condition_reader *reader, struct error *error)
+{
+    if (reader->end < reader->first + 3)
+        return error_set(error, ERROR_MISSING_WORD, (uint16_t)(reader->end - 1),
+                         command_word(reader->words, reader->end - 1), CONDITION_USAGE);
+    return reader->index < CONDITION_MAX_COMPARISONS ||
+           error_set(error, ERROR_LESSON_MOST, (uint16_t)reader->first, "METRIC OP VALUE",
+                     GROUPED(CONDITION_MAX_COMPARISONS));
+}
+
+unsigned condition_find_comparison(const struct command *words, unsigned first, int *comparison)
+{
+    static const uint16_t opposites[] = {
+        [OP_EQUAL] = OP_NOT_EQUAL,    [OP_NOT_EQUAL] = OP_EQUAL,    [OP_LESS] = OP_GREATER_EQUAL,
+        [OP_GREATER_EQUAL] = OP_LESS, [OP_GREATER] = OP_LESS_EQUAL, [OP_LESS_EQUAL] = OP_GREATER,
+        [OP_NEAR] = OP_NOT_EQUAL};
+    const bool is_negated = condition_has_keyword(words, first, "not");
+    const unsigned metric = first + is_negated;
+    uint16_t written;
+    *comparison = -1;
+    if (words->count >= metric + 3 &&
+        language_operator(words, metric + 1, &written, &(struct error){0}))
+        *comparison = is_negated ? opposites[written] : written;
+    return metric;
 }
 
 /* --- comparing -------------------------------------------------------------------------------- */

@@ -3,14 +3,14 @@
 
 #include <string.h>
 
+#include "lab/session/language/condition_reader.h"
+
 bool goal_read(struct goal *to, const struct command *command, unsigned word)
 {
-    uint16_t op = OP_EQUAL;
+    int op;
     *to = (struct goal){0};
-    bool valid = metric_name_parse(&to->metric, command_word(command, word)) &&
-                 command->count >= word + 3 &&
-                 language_operator(command, word + 1, &op, &(struct error){0});
-    if (!valid)
+    word = condition_find_comparison(command, word, &op);
+    if (!metric_name_parse(&to->metric, command_word(command, word)) || op < 0)
         return false;
     to->op = (enum condition_operator)op;
     text_add(&TEXT(to->limit), command_word(command, word + 2));

@@ -100,14 +100,14 @@ int64_t goals_max_p99_ns(const struct world *world, uint32_t client)
 static bool add_search_goal(struct goals *goals, const struct command *condition,
                             const char *description, bool is_until, struct error *error)
 {
-    uint16_t comparison;
+    int comparison;
     if (goals->count == GOALS_MAX)
         return error_set(error, ERROR_EXTRA_WORD, 0, "goal", "32 goals");
     struct search_goal *goal = &goals->custom[goals->count];
     struct text condition_text = TEXT_CLEARED(goal->condition), text = TEXT(goal->text);
     language_join(&condition_text, condition);
-    if (condition->count < 3 || condition_text.cut ||
-        !language_operator(condition, 1, &comparison, error))
+    condition_find_comparison(condition, 0, &comparison);
+    if (comparison < 0 || condition_text.cut)
         return error_set(error, ERROR_MISSING_WORD, 0, goal->condition, "METRIC OP VALUE");
     text_add(&text, description);
     language_clean(&text, 0);
@@ -120,11 +120,12 @@ static bool add_search_goal(struct goals *goals, const struct command *condition
 bool goals_parse(struct goals *goals, const struct command *goal, struct error *error)
 {
     struct command condition;
-    bool has_description = goal->count > 1 && (goal->words[1].quoted || goal->count == 5);
-    if (goal->count == 5 && !goal->words[1].quoted && strcmp(command_word(goal, 4), "lasting") == 0)
+    int comparison;
+    condition_find_comparison(goal, 1, &comparison);
+    const bool has_description =
+        goal->count > 1 && (goal->words[1].quoted || (comparison < 0 && goal->count >= 5));
+    if (!has_description && strcmp(command_word(goal, goal->count - 1U), "lasting") == 0)
         return true; /* An incident does not require it. */
-    if (goal->count == 5 && strcmp(command_word(goal, 4), "in-all") == 0)
-        has_description = goal->words[1].quoted;
     command_tail(&condition, goal, has_description ? 2 : 1);
     if (condition.count == 4 && strcmp(command_word(&condition, 3), "in-all") == 0)
         condition.count--;

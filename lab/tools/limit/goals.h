@@ -10,6 +10,7 @@
 
 #include "lab/session/language/goal.h"
 #include "lab/session/session.h"
+#include "lab/session/language/condition_reader.h"
 
 #define GOALS_MAX            32
 #define GOALS_VIOLATIONS_MAX 6
@@ -70,7 +71,7 @@ struct goals_judgment {
 
 /* The values before a step of the metrics on the left and right side of each custom goal. */
 struct goals_baseline {
-    int64_t before[GOALS_MAX][2];
+    int64_t before[GOALS_MAX][CONDITION_MAX_COMPARISONS][2];
 };
 
 /* One component's counters at the start of the measurement, and its queue length at the halfway

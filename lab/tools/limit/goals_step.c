@@ -5,19 +5,18 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/session/conditions.h"
 #include "lab/session/session_state.h"
 #include "lab/tools/limit/goals.h"
 
 enum reading { READ_CURRENT, READ_INCREASE, READ_SINCE_MARK, READ_AVAILABILITY };
 
 static bool condition_of(const struct search_goal *goal, struct session *session,
-                         struct condition *condition)
+                         struct command *words, struct condition_result *result)
 {
-    struct command command;
     struct error error;
-    unsigned end;
-    return language_split(&command, goal->condition, 0, &error) &&
-           condition_read(session, 0, &command, 0, condition, &end, &error);
+    return language_split(words, goal->condition, 0, &error) &&
+           condition_evaluate(session, 0, words, 0, result, &error);
 }
 
 static enum reading read_mode_of(struct session *session, struct metric_ref metric)
@@ -75,14 +74,18 @@ static int64_t read_metric_baseline(struct session *session, struct metric_ref m
 void goals_take_baseline(struct goals_baseline *baseline, const struct goals *goals,
                          struct session *session)
 {
-    struct condition condition;
+    struct command words;
+    struct condition_result result;
     memset(baseline, 0, sizeof *baseline);
     for (uint32_t i = 0; i < goals->count; i++) {
-        if (!condition_of(&goals->custom[i], session, &condition))
+        if (!condition_of(&goals->custom[i], session, &words, &result))
             continue;
-        baseline->before[i][0] = read_metric_baseline(session, condition.left);
-        if (condition.right_is_metric)
-            baseline->before[i][1] = read_metric_baseline(session, condition.right);
+        for (unsigned k = 0; k < result.count; k++) {
+            const struct condition *condition = &result.comparisons[k].condition;
+            baseline->before[i][k][0] = read_metric_baseline(session, condition->left);
+            if (condition->right_is_metric)
+                baseline->before[i][k][1] = read_metric_baseline(session, condition->right);
+        }
     }
 }
 
@@ -105,21 +108,36 @@ static bool read_metric_over_step(struct session *session, struct metric_ref met
     return total != 0;
 }
 
+static bool compare_over_step(struct session *session, struct comparison_result *term,
+                              const int64_t before[2])
+{
+    const struct condition *condition = &term->condition;
+    struct value right = {.number = condition->number};
+    if (unit_is_words((enum unit)term->value.unit))
+        return condition_holds(session, 0, condition, &term->value, &term->is_known);
+
+    term->is_known = read_metric_over_step(session, condition->left, before[0], &term->value);
+    return term->is_known &&
+           (!condition->right_is_metric ||
+            read_metric_over_step(session, condition->right, before[1], &right)) &&
+           condition_compare(term->value.number, right.number, condition);
+}
+
 bool goals_step_holds(const struct goals_measurement *measurement, uint32_t goal_index,
                       struct session *session, bool *holds, struct value *value)
 {
-    const int64_t *before = measurement->baseline->before[goal_index];
-    struct condition condition;
-    bool known;
-    if (!condition_of(&measurement->goals->custom[goal_index], session, &condition) ||
-        !read_metric_over_step(session, condition.left, before[0], value))
+    struct command words;
+    struct condition_result result;
+    if (!condition_of(&measurement->goals->custom[goal_index], session, &words, &result))
         return false;
-    struct value right = {.number = condition.number};
-    if (unit_is_words((enum unit)value->unit))
-        *holds = condition_holds(session, 0, &condition, value, &known);
-    else
-        *holds = (!condition.right_is_metric ||
-                  read_metric_over_step(session, condition.right, before[1], &right)) &&
-                 condition_compare(value->number, right.number, &condition);
-    return true;
+
+    struct condition_reader reader = condition_open(&words, 0, words.count);
+    while (condition_next_term(&reader)) {
+        const int64_t *before = measurement->baseline->before[goal_index][reader.index];
+        condition_record(&reader,
+                         compare_over_step(session, &result.comparisons[reader.index], before));
+    }
+    *holds = reader.holds;
+    *value = result.comparisons[0].value;
+    return result.comparisons[0].is_known;
 }

@@ -52,7 +52,8 @@ char *fence_copy_comparison(const struct fence *fence, unsigned word)
     char joined[2 * COMMAND_BYTES];
     struct command words;
     command_tail(&words, &fence->command, word);
-    words.count = 3;
+    if (words.count > 3 && words.words[words.count - 1].quoted) /* It is the figure. */
+        words.count--;
     language_join(&TEXT_CLEARED(joined), &words);
     return brief_strdup(joined);
 }
@@ -83,14 +84,21 @@ static bool parse_need_line(struct fence *fence)
     struct fence_state *state = fence->state;
     const bool continues_goal = word_is(line, 0, "and");
     const unsigned first = 2 - continues_goal;
-    struct error error = {0};
-    uint16_t operator;
-    if (line->count < first + 3 || line->count > first + 3 + line->words[line->count - 1].quoted ||
-        line->words[1].quoted == continues_goal || fence->now_ns == fence->mark_ns ||
+    const bool has_figure = line->count > first + 3 && line->words[line->count - 1].quoted;
+    if (line->count < first + 3 || line->words[1].quoted == continues_goal ||
+        fence->now_ns == fence->mark_ns ||
         (continues_goal && state->requirement_count == fence->first_requirement))
         return fence_report_usage(fence, "run D, need \"SENTENCE\" METRIC[+METRIC] OP VALUE");
-    if (!language_operator(line, first + 1, &operator, & error))
-        return fail_with(fence, &error);
+
+    struct error error = {0};
+    struct condition_reader reader = condition_open(line, first, line->count - has_figure);
+    while (condition_next_term(&reader))
+        if (!condition_check_comparison(&reader, &error) ||
+            !language_operator(line, reader.first + 1, &(uint16_t){0}, &error))
+            return fail_with(fence, &error);
+
+    int comparison;
+    const unsigned metric = condition_find_comparison(line, first, &comparison);
     if (state->requirement_count == BRIEF_MAX_REQUIREMENTS)
         return fence_report_too_many(fence, "need", BRIEF_MAX_REQUIREMENTS);
 
@@ -98,10 +106,10 @@ static bool parse_need_line(struct fence *fence)
     if (state->language == LANGUAGE_EN) {
         *requirement =
             (struct brief_requirement){.condition = fence_copy_comparison(fence, first),
-                                       .metrics = brief_strdup(command_word(line, first)),
-                                       .threshold = brief_strdup(command_word(line, first + 2)),
+                                       .metrics = brief_strdup(command_word(line, metric)),
+                                       .threshold = brief_strdup(command_word(line, metric + 2)),
                                        .continues_goal = continues_goal,
-                                       .operator= operator,
+                                       .operator=(uint16_t) comparison,
                                        .trial = state->trial_count,
                                        .line = line->line,
                                        .from_ns = fence->mark_ns,
@@ -115,15 +123,15 @@ static bool parse_need_line(struct fence *fence)
     if (continues_goal)
         description = requirement[-1].description[state->language];
     requirement->description[state->language] = brief_strdup(description);
-    if (line->count == first + 4)
-        requirement->figure[state->language] = brief_strdup(command_word(line, first + 3));
+    if (has_figure)
+        requirement->figure[state->language] = brief_strdup(command_word(line, line->count - 1U));
 
-    bool same = requirement->metrics && word_is(line, first, requirement->metrics) &&
-                word_is(line, first + 2, requirement->threshold) &&
-                requirement->operator== operator&&
+    char *condition = fence_copy_comparison(fence, first);
+    bool same = requirement->condition && strcmp(condition, requirement->condition) == 0 &&
                 requirement->continues_goal == continues_goal &&
                 requirement->trial == state->trial_count && requirement->check_ns == fence->now_ns;
-    return same || fence_fail(fence, ERROR_LESSON_PARITY, command_word(line, first), NULL);
+    free(condition);
+    return same || fence_fail(fence, ERROR_LESSON_PARITY, command_word(line, metric), NULL);
 }
 
 static bool parse_card_line(struct fence *fence)

@@ -103,9 +103,10 @@ static void blame_failure(const struct running_trial *trial, const struct judge_
         blame_set(blame, finding->deliveries.pool_owner, &judge_request_labels[REASON_POOL]);
     else if (goal->cause.component)
         blame_set(blame, component_at(world, goal->cause.component)->name, goal->cause.label);
-    else if (follows_fault && judge_sum_counts(&goal->sum, world, "logged_out"))
+    else if (follows_fault && judge_sum_counts(&goal->comparisons[0].sum, world, "logged_out"))
         blame_set(blame, run->fault_target, &blame_sessions);
-    else if (follows_fault && judge_sum_counts(&goal->sum, world, JUDGE_DATA_METRICS))
+    else if (follows_fault &&
+             judge_sum_counts(&goal->comparisons[0].sum, world, JUDGE_DATA_METRICS))
         blame_set(blame, run->fault_target, &blame_unreachable);
 }
 
@@ -205,7 +206,7 @@ static void run_explain_goal(struct running_trial *trial, uint32_t index)
     const struct judge_goal *goal = &trial->judged.goals[index];
     struct brief_finding *finding = &trial->findings[index];
     struct world *world = trial->world;
-    const bool counts_from_mark = goal->sum.terms[0].form == METRIC_SINCE;
+    const bool counts_from_mark = goal->comparisons[0].sum.terms[0].form == METRIC_SINCE;
     const bool has_failed = world->now_ns == goal->check_ns && !goal->passed;
 
     /* A goal with a time limit is explained while it fails, because it may still recover late. */
@@ -342,7 +343,7 @@ static bool run_open_goal(struct running_trial *trial, uint32_t index, struct er
     char condition[COMMAND_BYTES] = "";
     append_with_each_replaced(&TEXT(condition), requirement->condition, trial->run->component);
     /* The designs of a brief with levels differ in their components. */
-    *goal = (struct judge_goal){.sum.allows_absent = trial->brief->levels != NULL,
+    *goal = (struct judge_goal){.allows_absent = trial->brief->levels != NULL,
                                 .from_ns = requirement->from_ns,
                                 .check_ns = requirement->check_ns,
                                 .within_ns = requirement->within_ns,
@@ -350,7 +351,7 @@ static bool run_open_goal(struct running_trial *trial, uint32_t index, struct er
     trial->findings[index] = (struct brief_finding){.since_ns = TIME_NEVER};
     if (!judge_goal_open(goal, trial->world, condition, error))
         return false;
-    delivery_tally_init(&trial->tallies[index], &goal->sum, trial->world);
+    delivery_tally_init(&trial->tallies[index], &goal->comparisons[0].sum, trial->world);
     return true;
 }
 

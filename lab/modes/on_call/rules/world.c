@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "lab/session/language/commands.h"
+#include "lab/session/language/condition_reader.h"
 #include "sim/engine/need.h"
 
 struct world_parser {
@@ -63,38 +64,61 @@ static bool add_goal(struct world_parser *parser, struct incident_goal *goal,
     return true;
 }
 
+static const struct {
+    const char *name;
+    enum unit unit;
+} loss_types[INCIDENT_LOSSES] = {
+    {"acked_lost", UNIT_COUNT}, {"failed", UNIT_COUNT}, {"dark", UNIT_DURATION}};
+
+static unsigned find_loss(const char *metric)
+{
+    const char *dot = strrchr(metric, '.');
+    unsigned loss = 0;
+    while (loss < INCIDENT_LOSSES && (!dot || strcmp(dot + 1, loss_types[loss].name) != 0))
+        loss++;
+    return loss;
+}
+
+/* A loss counts from the page, so it cannot be part of a condition on the final state. */
+static bool is_final_condition(const struct command *command, unsigned at)
+{
+    struct condition_reader reader = condition_open(command, at, command->count);
+    while (condition_next_term(&reader)) {
+        const char *metric = command_word(command, reader.first);
+        if (reader.end < reader.first + 3 || find_loss(metric) != INCIDENT_LOSSES ||
+            !strchr(metric, '.') || strncmp(metric, "world.", 6) == 0)
+            return false;
+    }
+    return true;
+}
+
 static bool read_goal(struct world_parser *parser)
 {
-    static const struct {
-        const char *name;
-        enum unit unit;
-    } rows[INCIDENT_LOSSES] = {
-        {"acked_lost", UNIT_COUNT}, {"failed", UNIT_COUNT}, {"dark", UNIT_DURATION}};
     struct incident *incident = parser->incident;
-    unsigned at = parser->reader.command.words[1].quoted ? 2 : 1;
-    const char *metric = word(parser, at), *dot = strrchr(metric, '.');
+    struct command *command = &parser->reader.command;
+    const unsigned at = command->words[1].quoted ? 2 : 1;
     struct incident_goal goal = {0};
-    unsigned loss = 0;
-    while (loss < INCIDENT_LOSSES && (!dot || strcmp(dot + 1, rows[loss].name) != 0))
-        loss++;
-    bool in_all = loss == INCIDENT_LOST && strcmp(word(parser, at + 3), "in-all") == 0;
-    const bool is_lasting = loss == INCIDENT_LOSSES && parser->reader.command.count == at + 4 &&
-                            strcmp(word(parser, at + 3), "lasting") == 0;
-    parser->reader.command.count = (uint16_t)(parser->reader.command.count - is_lasting);
-    if (!need_count(&parser->reader.command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
-                    &parser->reader.error))
-        return false;
-    incident->counts_earlier_losses = incident->counts_earlier_losses || in_all;
-    if (loss == INCIDENT_LOSSES && dot && strncmp(metric, "world.", 6) != 0) {
-        goal.condition = join_words_from(&parser->reader.command, at);
+    if (is_final_condition(command, at)) {
+        const bool is_lasting =
+            command->count > at + 3 && strcmp(word(parser, command->count - 1U), "lasting") == 0;
+        command->count = (uint16_t)(command->count - is_lasting);
+        goal.condition = join_words_from(command, at);
         if (is_lasting)
             return add_goal(parser, &goal, &incident->lasting_goals, &incident->lasting_goal_count);
         return add_goal(parser, &goal, &incident->goals, &incident->goal_count);
     }
+
+    const char *metric = word(parser, at);
+    const unsigned loss = find_loss(metric);
+    const bool in_all = loss == INCIDENT_LOST && strcmp(word(parser, at + 3), "in-all") == 0;
+    if (!need_count(command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
+                    &parser->reader.error))
+        return false;
+    incident->counts_earlier_losses = incident->counts_earlier_losses || in_all;
     if (loss == INCIDENT_LOSSES || strlen(metric) >= sizeof incident->loss_metrics[0])
         return error_set(&parser->reader.error, ERROR_INCIDENT_GOAL, (uint16_t)at, metric);
     goal.loss = (enum incident_loss)loss;
-    if (!read_goal_limit(parser, at + 1, rows[loss].unit, &goal.max))
+    if (!read_goal_limit(parser, at + 1, loss_types[loss].unit, &goal.max))
         return false;
     strcpy(incident->loss_metrics[loss], metric);
     return add_goal(parser, &goal, &incident->goals, &incident->goal_count);

@@ -131,11 +131,68 @@ static void a_condition_reports_its_worst_variant(void **unused)
     session_close(session);
 }
 
+static void every_goal_reads_and_or_and_not(void **unused)
+{
+    (void)unused;
+    static const struct {
+        const char *condition;
+        bool holds;
+    } rows[] = {{"orders.failed == 0 or orders.acked > 100", true},
+                {"orders.acked > 100 and orders.failed == 0", false},
+                {"not orders.failed == 0", true},
+                {"orders.acked > 0 or orders.failed == 0 and orders.acked == 0", true},
+                {"orders.acked == 0 and orders.failed > 0 or not orders.acked > 0", false},
+                {"orders.failed ~= 500 within 5% and not cache.up == 1", true}};
+    struct judge_run run = {0};
+    struct error error = {0};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct judge_goal goal = {0};
+        judge_goal(&run, NULL, &goal, rows[i].condition, 0);
+        assert_int_equal(goal.passed, rows[i].holds);
+        assert_int_equal(judge_check(run.session, rows[i].condition).holds, rows[i].holds);
+
+        char line[COMMAND_BYTES];
+        text_printf(&TEXT_CLEARED(line), "expect %s \"why\"", rows[i].condition);
+        assert_true(session_line(run.session, line, &error));
+        assert_int_equal(session_expectation(run.session, 0)->held, rows[i].holds);
+        assert_string_equal(session_expectation(run.session, 0)->reason, "why");
+    }
+
+    assert_false(judge_accepts(run.session, "orders.acked > 0 or", &error));
+    assert_ptr_equal(error.id, ERROR_MISSING_WORD);
+    assert_false(judge_accepts(run.session, "orders.acked > 0 or nobody.acked > 0", &error));
+    assert_int_equal(error.word, 4);
+    judge_run_close(&run);
+}
+
+static void a_run_without_goals_has_the_root_cause(void **unused)
+{
+    (void)unused;
+    struct judge_run run = {0};
+    struct judge_trial trial = make_trial(&run, NULL);
+    trial.script = "machine a\nmachine b\nmachine c\nadd store cache on a\n"
+                   "add server app on b calls=cache calls_op=set\n"
+                   "add client users on c to=app rate=500/s\n";
+    trial.fault = "at 3001ms pause cache";
+    trial.finds_cause = true;
+    assert_true(judge_run_open(&run, &trial));
+    finish_run(&run, 0);
+    assert_int_equal(run.cause.component, component_find(judge_run_world(&run), "cache"));
+
+    trial.fault = NULL;
+    assert_true(judge_run_open(&run, &trial));
+    finish_run(&run, 0);
+    assert_int_equal(run.cause.component, 0);
+    judge_run_close(&run);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failed_goal_has_the_same_cause_and_summary_in_any_slices),
         cmocka_unit_test(a_change_can_make_a_goal_hold_again_in_time),
+        cmocka_unit_test(every_goal_reads_and_or_and_not),
+        cmocka_unit_test(a_run_without_goals_has_the_root_cause),
         cmocka_unit_test(a_rejected_change_names_its_line),
         cmocka_unit_test(a_failed_command_aborts_the_run_unless_it_is_ignored),
         cmocka_unit_test(a_condition_reports_its_worst_variant)};

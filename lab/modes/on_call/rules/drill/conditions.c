@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
-#include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/drill/facts.h"
 #include "lab/modes/on_call/rules/drill/state.h"
+#include "lab/session/language/condition_reader.h"
 
 #define DRILL_NAME_BYTES 200
 /* These bound the work that nested definitions and placeholders can cause. */
@@ -16,7 +16,8 @@ struct drill_evaluation {
     const struct drill *drill;
     const struct drill_rule *rule; /* The rule or the definition that is being evaluated. */
     unsigned terms, depth;
-    struct judge_reader reader;
+    bool is_validating; /* Every term is read, even if the result is already known. */
+    struct error error;
 };
 
 /* --- Values ----------------------------------------------------------------------------------- */
@@ -40,8 +41,8 @@ static bool drill_read_saved(struct drill_evaluation *run, const char *name, str
             text_add(&TEXT(value->words), progress->saved[i].value);
             return strcmp(value->words, "?") != 0;
         }
-    if (run->reader.is_validating && !drill_action_names(run->drill, "remember", 1, name))
-        error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name, "remember");
+    if (run->is_validating && !drill_action_names(run->drill, "remember", 1, name))
+        error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "remember");
     return false;
 }
 
@@ -49,8 +50,7 @@ static bool drill_read_total(struct drill_evaluation *run, const char *name, str
 {
     const enum drill_total total = drill_find_total(name);
     if (total == DRILL_TOTALS)
-        return error_set(&run->reader.error, ERROR_NOT_A_CHOICE, 0, name,
-                         "acked|lost|failed|downtime");
+        return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, name, "acked|lost|failed|downtime");
 
     value->unit = drill_total_types[total].unit;
     value->number = drill_get_total(run->drill, total);
@@ -79,16 +79,15 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
         (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
         return false;
     const struct drill_fact *fact = id && member ? drill_fact_find(world, id, member) : NULL;
-    if (fact && run->reader.is_validating && !drill_action_names(run->drill, "add", 2, detail) &&
-        !drill_fact_check_argument(fact, world, id, detail, &run->reader.error))
+    if (fact && run->is_validating && !drill_action_names(run->drill, "add", 2, detail) &&
+        !drill_fact_check_argument(fact, world, id, detail, &run->error))
         return false;
     if (fact) {
         value->unit = fact->unit;
         return fact->read(world, id, detail, value);
     }
     struct metric_ref metric;
-    return world_metric(world, name, &metric, &run->reader.error) &&
-           world_read(world, metric, value);
+    return world_metric(world, name, &metric, &run->error) && world_read(world, metric, value);
 }
 
 static void drill_append_korean_seconds(struct text *to, int64_t time_ns)
@@ -179,35 +178,57 @@ static bool drill_validate_literal(struct drill_evaluation *run, const struct dr
     const struct drill_fact *fact = drill_fact_find(world, id, strsep(&argument, ":"));
     if (fact) {
         const char *values = drill_fact_values(fact, world, id, argument ? argument : "");
-        return !values || drill_fact_check_choice(literal, values, &run->reader.error);
+        return !values || drill_fact_check_choice(literal, values, &run->error);
     }
 
     const struct kind *kind = component_kind(world, id);
     int metric = metric_find(kind, member);
     const char *choices =
         metric >= 0 && kind->metric_named ? kind->metric_named((unsigned)metric) : NULL;
-    return !choices ||
-           value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->reader.error);
+    return !choices || value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->error);
 }
 
-static bool drill_read_operand(struct judge_reader *reader, unsigned index, enum judge_side side,
+/* A literal is returned as text. */
+static bool drill_read_operand(struct drill_evaluation *run, unsigned index, bool is_left,
                                struct value *value)
 {
-    struct drill_evaluation *run = reader->owner;
     char name[DRILL_NAME_BYTES];
     const char *word = drill_word(run->rule, index);
-    run->terms += side == JUDGE_LEFT;
-    if (side == JUDGE_RIGHT && reader->is_validating &&
-        !drill_validate_literal(run, run->rule, index - 2))
-        return false;
-
     drill_fill(run, &TEXT_CLEARED(name), word, false);
-    if ((side == JUDGE_LEFT && *word != '{') ||
+    if ((is_left && *word != '{') ||
         (drill_is_value_name(name) && !run->rule->words->words[index].quoted))
         return drill_read_value(run, name, value);
     *value = (struct value){.unit = UNIT_TEXT};
     text_add(&TEXT(value->words), name);
     return *name != '?' && *name != '.';
+}
+
+/* Converts text to a number in the unit of the other side. */
+static bool drill_make_number(struct drill_evaluation *run, struct value *value, enum unit unit)
+{
+    if (unit_is_words(unit))
+        unit = UNIT_COUNT;
+    return !unit_is_words((enum unit)value->unit) ||
+           language_number(value->words, unit, &value->number, &run->error);
+}
+
+static bool drill_compare(struct drill_evaluation *run, const struct command *words, unsigned at)
+{
+    struct value left, right;
+    uint16_t comparison;
+    if (!language_operator(words, at + 1, &comparison, &run->error))
+        return false;
+
+    const bool has_left = drill_read_operand(run, at, true, &left);
+    if ((run->is_validating && !drill_validate_literal(run, run->rule, at)) ||
+        !drill_read_operand(run, at + 2, false, &right) || !has_left)
+        return false;
+    if (comparison <= OP_NOT_EQUAL && unit_is_words((enum unit)left.unit) &&
+        unit_is_words((enum unit)right.unit))
+        return (strcmp(left.words, right.words) == 0) == (comparison == OP_EQUAL);
+    return drill_make_number(run, &left, (enum unit)right.unit) &&
+           drill_make_number(run, &right, (enum unit)left.unit) &&
+           condition_compare(left.number, right.number, &(struct condition){.operator = comparison});
 }
 
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule);
@@ -219,22 +240,20 @@ static bool drill_evaluate_seen(struct drill_evaluation *run, const char *name)
     uint64_t kind;
     text_add(&TEXT_CLEARED(kind_name), name);
     strsep(&program, ":");
-    if (!value_parse(kind_name, UNIT_CHOICE, EVIDENCE_KIND_NAMES, &kind, &run->reader.error))
+    if (!value_parse(kind_name, UNIT_CHOICE, EVIDENCE_KIND_NAMES, &kind, &run->error))
         return false;
     if (!program)
-        return error_set(&run->reader.error, ERROR_MISSING_WORD, 0, name, "seen.KIND:PROGRAM");
+        return error_set(&run->error, ERROR_MISSING_WORD, 0, name, "seen.KIND:PROGRAM");
 
     const uint32_t id = component_find(drill_world(run->drill), program);
     if (!id)
-        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, program, "add");
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, program, "add");
     return evidence_has_seen(&run->drill->console->evidence, id, (enum evidence_kind)kind);
 }
 
-static bool drill_evaluate_name(struct judge_reader *reader, const char *name)
+static bool drill_evaluate_name(struct drill_evaluation *run, const char *name)
 {
-    struct drill_evaluation *run = reader->owner;
     const struct drill *drill = run->drill;
-    run->terms++;
     if (strcmp(name, "busy") == 0)
         return drill->is_working;
     if (drill->traffic && strcmp(name, "excess") == 0)
@@ -247,35 +266,52 @@ static bool drill_evaluate_name(struct judge_reader *reader, const char *name)
                  other->kind == DRILL_TEST) &&
                 strcmp(other->name, name + 5) == 0)
                 return drill->progress.done[other - drill->rules];
-        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name + 5, "step|event");
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name + 5, "step|event");
     }
     const struct drill_rule *definition = drill_find_rule(drill, DRILL_DEFINE, name);
     if (!definition || definition >= run->rule)
-        return error_set(&run->reader.error, ERROR_DRILL_UNDEFINED, 0, name, "define");
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "define");
     if (run->depth == DRILL_DEPTH_MAX || run->terms > DRILL_TERMS_MAX)
-        return error_set(&run->reader.error, ERROR_LESSON_LONG, 0, name);
+        return error_set(&run->error, ERROR_LESSON_LONG, 0, name);
     run->depth++;
     bool holds = drill_evaluate(run, definition);
     run->depth--;
     return holds;
 }
 
+static bool drill_test_term(struct drill_evaluation *run, const struct condition_reader *reader)
+{
+    const unsigned count = reader->end - reader->first;
+    const char *word = command_word(reader->words, reader->first);
+    run->terms++;
+    if (count == 1)
+        return drill_evaluate_name(run, word);
+    if (count == 2 && strcmp(word, "known") == 0)
+        return drill_read_operand(run, reader->first + 1, true, &(struct value){0});
+    if (count == 3)
+        return drill_compare(run, reader->words, reader->first);
+    return error_set(&run->error, ERROR_DRILL_CONDITION, 0, NULL);
+}
+
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule)
 {
-    const struct drill_rule *outer_rule = run->rule;
-    const struct command *outer_words = run->reader.words;
+    if (rule->condition == rule->condition_end)
+        return true;
+
     struct command words;
     command_unpack(&words, rule->words);
-    run->rule = rule;
-    run->reader.words = &words;
-    run->reader.owner = run;
-    run->reader.read_operand = drill_read_operand;
-    run->reader.test_name = drill_evaluate_name;
-
-    const bool holds = judge_holds(&run->reader, rule->condition, rule->condition_end);
-    run->rule = outer_rule;
-    run->reader.words = outer_words;
-    return holds;
+    struct condition_reader reader = condition_open(&words, rule->condition, rule->condition_end);
+    while (condition_next_term(&reader)) {
+        run->rule = rule;
+        if (reader.is_needed || run->is_validating)
+            condition_record(&reader, drill_test_term(run, &reader));
+        if (run->is_validating && run->error.id) {
+            run->error.word = (uint16_t)(reader.first - (reader.first == reader.end));
+            run->error.byte = 0;
+            return false;
+        }
+    }
+    return reader.holds;
 }
 
 bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
@@ -289,9 +325,9 @@ bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
 bool drill_validate_text(const struct drill *drill, const char *text, struct error *error)
 {
     char filled[COMMAND_BYTES];
-    struct drill_evaluation run = {.drill = drill, .reader.is_validating = true};
+    struct drill_evaluation run = {.drill = drill, .is_validating = true};
     drill_fill(&run, &TEXT_CLEARED(filled), text, false);
-    *error = run.reader.error;
+    *error = run.error;
     error->byte = 0;
     return !error->id;
 }
@@ -312,7 +348,7 @@ static bool drill_validate_clients(const struct drill *drill, struct error *erro
 bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rule,
                          struct error *error)
 {
-    struct drill_evaluation run = {.drill = drill, .reader.is_validating = true};
+    struct drill_evaluation run = {.drill = drill, .is_validating = true};
     if (rule->kind == DRILL_TRAFFIC)
         return drill_validate_clients(drill, error);
     for (uint16_t i = 0; i < rule->words->count; i++)
@@ -321,6 +357,6 @@ bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rul
             return false;
         }
     drill_evaluate(&run, rule);
-    *error = run.reader.error;
+    *error = run.error;
     return !error->id;
 }
