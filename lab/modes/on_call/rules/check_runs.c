@@ -5,7 +5,7 @@
 #include "lab/base/errors.h"
 #include "lab/judge/condition.h"
 #include "lab/modes/on_call/rules/check.h"
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 #include "lab/session/language/script.h"
 
 #include <stdlib.h>
@@ -207,7 +207,7 @@ static const struct incident_goal *first_missed_goal(const struct incident *inci
                                                      const struct incident_losses *losses)
 {
     for (uint32_t i = 0; i < incident->goal_count; i++)
-        if (!incident_goal_met(&incident->goals[i], losses))
+        if (!scorecard_goal_met(incident, i, losses))
             return &incident->goals[i];
     return NULL;
 }
@@ -249,9 +249,9 @@ static void check_mitigation(const struct seed_check *seed_check,
     } else if (row->mitigation->is_correct && (row->all_defects & deciding_defects)) {
         char sentence[200];
         bool is_monitoring = row->all_defects & deciding_defects & DEFECTS_MONITORING;
-        judge_goal_add(&TEXT_CLEARED(sentence), seed_check->incident,
-                       seed_check->incident->goal_count + is_monitoring,
-                       seed_check->check->check.language);
+        scorecard_goal_add(&TEXT_CLEARED(sentence), seed_check->incident,
+                           seed_check->incident->goal_count + is_monitoring,
+                           seed_check->check->check.language);
         check_fail(&seed_check->check->check,
                    incident_spot(seed_check->check, row->mitigation->line, row->mitigation->name),
                    ERROR_INCIDENT_UNMET, row->mitigation->name, sentence, seed_check->seed);

@@ -2,7 +2,7 @@
  * Evaluates and formats an incident's goals, and computes how long a command takes to apply during
  * an incident.
  */
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -38,23 +38,19 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
                  tr(language, "No acknowledged writes lost", "성공 응답을 받은 쓰기 유실 없음"));
 }
 
-bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses)
+bool scorecard_goal_met(const struct incident *incident, uint32_t index,
+                        const struct incident_losses *losses)
 {
-    return goal->condition ? !(losses->unmet_goals & 1u << goal->index)
-                           : losses->totals[goal->loss] <= goal->max;
-}
-
-bool judge_goal_met(const struct incident *incident, uint32_t index,
-                    const struct incident_losses *losses)
-{
+    if (index < incident->goal_count && incident->goals[index].condition)
+        return !(losses->unmet_goals & 1U << index);
     if (index < incident->goal_count)
-        return incident_goal_met(&incident->goals[index], losses);
+        return losses->totals[incident->goals[index].loss] <= incident->goals[index].max;
     return !(losses->defects &
              (index == incident->goal_count ? ~DEFECTS_MONITORING : DEFECTS_MONITORING));
 }
 
-void judge_goal_add(struct text *to, const struct incident *incident, uint32_t index,
-                    enum language language)
+void scorecard_goal_add(struct text *to, const struct incident *incident, uint32_t index,
+                        enum language language)
 {
     if (index < incident->goal_count)
         incident_goal_add(to, &incident->goals[index], language);
@@ -64,22 +60,22 @@ void judge_goal_add(struct text *to, const struct incident *incident, uint32_t i
         text_add(to, tr(language, "Keep monitoring on", "모니터링 유지"));
 }
 
-bool judge_passes(const struct incident *incident, const struct incident_losses *losses)
+bool scorecard_passes(const struct incident *incident, const struct incident_losses *losses)
 {
-    for (uint32_t i = 0; i < incident->goal_count + JUDGE_STANDARD_GOALS; i++)
-        if (!judge_goal_met(incident, i, losses))
+    for (uint32_t i = 0; i < incident->goal_count + SCORECARD_STANDARD_GOALS; i++)
+        if (!scorecard_goal_met(incident, i, losses))
             return false;
     return true;
 }
 
 /* Responses that meet every goal rank first, and those that leave something broken rank last. Ties
  * are decided by lost writes, then failed requests, then downtime. */
-bool judge_prefers(const struct incident *incident, const struct incident_losses *a,
-                   const struct incident_losses *b)
+bool scorecard_prefers(const struct incident *incident, const struct incident_losses *a,
+                       const struct incident_losses *b)
 {
     bool a_is_broken = a->unmet_goals || a->defects, b_is_broken = b->unmet_goals || b->defects;
-    if (judge_passes(incident, a) != judge_passes(incident, b))
-        return judge_passes(incident, a);
+    if (scorecard_passes(incident, a) != scorecard_passes(incident, b))
+        return scorecard_passes(incident, a);
     if (a_is_broken != b_is_broken)
         return b_is_broken;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)

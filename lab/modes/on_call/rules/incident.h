@@ -41,7 +41,7 @@ struct incident_losses {
     int64_t totals[INCIDENT_LOSSES];
     uint32_t unmet_goals;         /* A bit for each goal whose condition is false at the end. */
     uint32_t unmet_lasting_goals; /* The same for the lasting goals. */
-    uint64_t defects;             /* What is not back to normal at the end (judge.h). */
+    uint64_t defects;             /* What is not back to normal at the end (scorecard.h). */
 };
 
 /* A goal is a limit on a loss or a condition. `goal world.acked_lost <= 500` counts only the
@@ -140,7 +140,6 @@ uint64_t incident_command_delay(const struct incident *incident, const struct wo
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language);
 /* Returns whether the goal is a condition on this metric. */
 bool incident_goal_uses_metric(const struct incident_goal *goal, const char *metric);
-bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses);
 
 /* --- Measuring losses ------------------------------------------------------------------------- */
 

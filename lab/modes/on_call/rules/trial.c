@@ -1,5 +1,5 @@
 /* Runs each of an incident's mitigations from the page. */
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 #include "lab/base/files/alloc.h"
 #include "lab/judge/run.h"
 #include "sim/engine/minmax.h"
@@ -13,8 +13,9 @@ struct incident_trial {
     const struct incident *incident;
     struct session_options options;
     struct session *start_session; /* A copy of the session from which every mitigation starts. */
-    struct judge *start_judge, *judge; /* The judges of that session and of `run`. */
-    uint64_t start_ns, length_ns;      /* The period after the investigation. */
+    struct scorecard *start_scorecard,
+        *scorecard;               /* The scorecards of that session and of `run`. */
+    uint64_t start_ns, length_ns; /* The period after the investigation. */
     struct incident_trial_result *results;
     uint32_t mitigation_index; /* The index of the running mitigation. */
     uint32_t step_index;       /* The index of its next command. */
@@ -31,17 +32,17 @@ static void finish_mitigation(struct incident_trial *trial)
 {
     const struct incident *incident = trial->incident;
     struct incident_trial_result *result = &trial->results[trial->mitigation_index];
-    judge_measure(trial->judge, trial->run.session, &result->losses);
+    scorecard_measure(trial->scorecard, trial->run.session, &result->losses);
     result->done = true;
     result->all_defects = result->losses.defects;
     if (result->mitigation->is_correct)
         trial->accepted_defects |= result->losses.defects;
     for (struct incident_trial_result *row = trial->results; row <= result; row++) {
         row->losses.defects &= ~trial->accepted_defects;
-        row->goals_met = row->done && judge_passes(incident, &row->losses);
+        row->goals_met = row->done && scorecard_passes(incident, &row->losses);
     }
-    judge_close(trial->judge);
-    trial->judge = NULL;
+    scorecard_close(trial->scorecard);
+    trial->scorecard = NULL;
     judge_run_close(&trial->run);
     trial->mitigation_index++;
 }
@@ -79,7 +80,7 @@ static void run_due_commands(struct incident_trial *trial)
         const struct command *command = &mitigation->steps[trial->step_index].command;
         struct error error;
         trial->last_command_ns = session_now(trial->run.session);
-        if (!judge_command(trial->judge, trial->run.session, command, &error))
+        if (!scorecard_command(trial->scorecard, trial->run.session, command, &error))
             record_command_error(&trial->results[trial->mitigation_index], command, &error);
     }
 }
@@ -96,7 +97,7 @@ static bool is_decided(const struct incident_trial *trial)
     if (!trial->verdict_only || mitigation->is_correct ||
         trial->step_index < mitigation->step_count)
         return false;
-    judge_measure(trial->judge, trial->run.session, &losses);
+    scorecard_measure(trial->scorecard, trial->run.session, &losses);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         const struct incident_goal *goal = &incident->goals[i];
         if (!goal->condition && goal->loss != INCIDENT_LOST &&
@@ -113,7 +114,7 @@ static bool has_recovered(const struct incident_trial *trial)
     struct incident_losses losses;
     if (elapsed_ns < trial->incident->length_ns || elapsed_ns % VERDICT_EVERY_NS)
         return false;
-    judge_measure(trial->judge, trial->run.session, &losses);
+    scorecard_measure(trial->scorecard, trial->run.session, &losses);
     return !losses.defects && !losses.unmet_goals;
 }
 
@@ -134,7 +135,8 @@ static uint64_t act_at_stop(void *user)
             now_ns + VERDICT_EVERY_NS - (now_ns - trial->start_ns) % VERDICT_EVERY_NS;
         trial->decision_ns = min_u64(min_u64(next_command_ns(trial), check_ns), end_ns);
     }
-    return min_u64(trial->decision_ns, judge_observe_when_due(trial->judge, trial->run.session));
+    return min_u64(trial->decision_ns,
+                   scorecard_observe_when_due(trial->scorecard, trial->run.session));
 }
 
 /* Returns false if there is no memory for another session. */
@@ -147,7 +149,7 @@ static bool start_mitigation(struct incident_trial *trial)
                                            .ignores_failure = judge_ignore_failure};
     if (!judge_run_open(&trial->run, &mitigation))
         return false;
-    trial->judge = judge_copy(trial->start_judge);
+    trial->scorecard = scorecard_copy(trial->start_scorecard);
     trial->step_index = 0;
     trial->last_command_ns = trial->decision_ns = 0;
     return true;
@@ -174,7 +176,7 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
         return NULL;
     }
     trial->start_ns = session_now(trial->start_session) + incident->investigation_ns;
-    trial->start_judge = judge_open(incident, trial->start_session);
+    trial->start_scorecard = scorecard_open(incident, trial->start_session);
     return trial;
 }
 
@@ -186,9 +188,9 @@ void incident_trial_verdicts_only(struct incident_trial *trial)
 struct incident_losses incident_trial_investigation_losses(const struct incident_trial *trial)
 {
     struct incident_losses losses;
-    struct judge *judge = judge_copy(trial->start_judge);
-    judge_measure(judge, trial->start_session, &losses);
-    judge_close(judge);
+    struct scorecard *scorecard = scorecard_copy(trial->start_scorecard);
+    scorecard_measure(scorecard, trial->start_session, &losses);
+    scorecard_close(scorecard);
     return losses;
 }
 
@@ -199,7 +201,7 @@ uint64_t incident_trial_accepted_defects(const struct incident_trial *trial)
 
 bool incident_trial_advance(struct incident_trial *trial, uint64_t budget)
 {
-    if (!judge_advance(trial->start_judge, trial->start_session, trial->start_ns, budget) &&
+    if (!scorecard_advance(trial->start_scorecard, trial->start_session, trial->start_ns, budget) &&
         session_state(trial->start_session) != SESSION_FAILED)
         return true;
     while (trial->mitigation_index < trial->incident->mitigation_count) {
@@ -237,8 +239,8 @@ void incident_trial_close(struct incident_trial *trial)
         return;
     judge_run_close(&trial->run);
     session_close(trial->start_session);
-    judge_close(trial->judge);
-    judge_close(trial->start_judge);
+    scorecard_close(trial->scorecard);
+    scorecard_close(trial->start_scorecard);
     free(trial->results);
     free(trial);
 }

@@ -1,7 +1,7 @@
 /* Writes what the goals alone do not say: whether a response was a repair, and how it compares. */
 #include "lab/modes/on_call/rules/play/on_call_state.h"
 
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 
 /* The same commands cost a little more or less at another instant, so results this close tie. */
 #define ASSESSMENT_TIE_PERCENT 10

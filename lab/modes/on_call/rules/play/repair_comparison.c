@@ -22,7 +22,7 @@
 #define PENDING_MAX_NS (1800 * SECOND_NS)
 
 struct comparison {
-    struct judge *judge;
+    struct scorecard *scorecard;
     struct session *paged_session;
     struct incident_losses total; /* The player's result since the page. */
     uint64_t applied_ns;          /* When the last change took effect. */
@@ -96,7 +96,7 @@ static void raise_tight_limits(struct oncall *oncall)
 void comparison_start_at_page(struct oncall *oncall)
 {
     oncall->comparison = xcalloc(1, sizeof *oncall->comparison);
-    oncall->comparison->judge = judge_open(oncall->incident, oncall->session);
+    oncall->comparison->scorecard = scorecard_open(oncall->incident, oncall->session);
     oncall->comparison->paged_session = copy_oncall_session(oncall);
     oncall->start_session = copy_oncall_session(oncall);
     oncall->fragile_remarks = 0;
@@ -135,11 +135,11 @@ bool comparison_run_change(struct oncall *oncall, const struct command *command,
          {{"The original alerts must be able to page again by the end.",
            "종료 시점에는 기존 알림이 다시 정상 동작해야 합니다."}}}};
     struct comparison *comparison = oncall->comparison;
-    uint64_t before = judge_violations(comparison->judge, oncall->session);
+    uint64_t before = scorecard_violations(comparison->scorecard, oncall->session);
     unsigned was_fragile = fragile_find(oncall_world(oncall));
-    bool succeeded = judge_command(comparison->judge, oncall->session, command, error);
+    bool succeeded = scorecard_command(comparison->scorecard, oncall->session, command, error);
     oncall->fragile_remarks |= fragile_find(oncall_world(oncall)) & ~was_fragile;
-    uint64_t added = judge_violations(comparison->judge, oncall->session) & ~before;
+    uint64_t added = scorecard_violations(comparison->scorecard, oncall->session) & ~before;
     comparison->applied_ns = oncall_now(oncall);
     for (size_t i = 0; i < sizeof warnings / sizeof *warnings; i++)
         if (added & warnings[i].defect)
@@ -150,7 +150,7 @@ bool comparison_run_change(struct oncall *oncall, const struct command *command,
 /* Measures the player's losses, including those before the page. */
 static void measure_player_losses(struct oncall *oncall, struct incident_losses *losses)
 {
-    judge_measure(oncall->comparison->judge, oncall->session, losses);
+    scorecard_measure(oncall->comparison->scorecard, oncall->session, losses);
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
         losses->totals[loss] += oncall->page_losses.totals[loss];
 }
@@ -160,7 +160,7 @@ void comparison_sample_losses(struct oncall *oncall)
     uint64_t now_ns = oncall_now(oncall);
     if (!oncall->comparison)
         return;
-    judge_observe(oncall->comparison->judge, oncall->session);
+    scorecard_observe(oncall->comparison->scorecard, oncall->session);
     if (oncall->loss_sample_count == LOSS_SAMPLES_MAX ||
         (oncall->loss_sample_count &&
          now_ns < oncall->loss_samples[oncall->loss_sample_count - 1].at_ns + LOSS_SAMPLE_NS))
@@ -176,34 +176,34 @@ struct comparison *comparison_save(const struct comparison *comparison)
 {
     struct comparison *saved = xmalloc(sizeof *saved);
     *saved = *comparison;
-    saved->judge = judge_copy(comparison->judge);
+    saved->scorecard = scorecard_copy(comparison->scorecard);
     return saved;
 }
 
 void comparison_restore(struct comparison *comparison, const struct comparison *saved)
 {
-    judge_close(comparison->judge);
-    comparison->judge = judge_copy(saved->judge);
+    scorecard_close(comparison->scorecard);
+    comparison->scorecard = scorecard_copy(saved->scorecard);
     comparison->applied_ns = saved->applied_ns;
 }
 
 void comparison_free_saved(struct comparison *saved)
 {
-    judge_close(saved->judge);
+    scorecard_close(saved->scorecard);
     free(saved);
 }
 
 bool comparison_has_passed(const struct oncall *oncall)
 {
     return (oncall->trial || oncall->comparison_done) &&
-           judge_passes(oncall->incident, &oncall->comparison->total);
+           scorecard_passes(oncall->incident, &oncall->comparison->total);
 }
 
 void comparison_close(struct oncall *oncall)
 {
     if (!oncall->comparison)
         return;
-    judge_close(oncall->comparison->judge);
+    scorecard_close(oncall->comparison->scorecard);
     session_close(oncall->comparison->paged_session);
     free(oncall->comparison);
     oncall->comparison = NULL;
@@ -259,7 +259,7 @@ static bool advance_player_run(struct oncall *oncall, uint64_t budget)
         if (stop_ns > oncall->compared_until_ns)
             stop_ns = oncall->compared_until_ns;
         bool reached_stop =
-            judge_advance(oncall->comparison->judge, oncall->session, stop_ns, budget);
+            scorecard_advance(oncall->comparison->scorecard, oncall->session, stop_ns, budget);
         if (session_state(oncall->session) == SESSION_FAILED)
             break; /* Keep the losses so far. */
         if (!reached_stop)
@@ -331,7 +331,7 @@ static void sort_responses(const struct incident *incident, struct oncall_respon
 {
     for (uint32_t i = 1; i < count; i++)
         for (uint32_t k = i;
-             k > 0 && judge_prefers(incident, &responses[k].losses, &responses[k - 1].losses);
+             k > 0 && scorecard_prefers(incident, &responses[k].losses, &responses[k - 1].losses);
              k--) {
             struct oncall_response response = responses[k];
             responses[k] = responses[k - 1];
@@ -353,12 +353,12 @@ uint32_t oncall_list_responses(struct oncall *oncall, struct oncall_response *re
     uint32_t count = 0;
     if (max_count == 0 || oncall->stage != ONCALL_RETROSPECTIVE)
         return 0;
-    responses[count++] =
-        (struct oncall_response){.description = ONCALL_TR(oncall, "Your response", "나의 대응"),
-                                 .is_player = true,
-                                 .known = oncall->trial || oncall->comparison_done,
-                                 .goals_met = judge_passes(incident, &oncall->comparison->total),
-                                 .losses = oncall->comparison->total};
+    responses[count++] = (struct oncall_response){
+        .description = ONCALL_TR(oncall, "Your response", "나의 대응"),
+        .is_player = true,
+        .known = oncall->trial || oncall->comparison_done,
+        .goals_met = scorecard_passes(incident, &oncall->comparison->total),
+        .losses = oncall->comparison->total};
     for (uint32_t i = 0; oncall->trial && i < incident->mitigation_count && count < max_count;
          i++) {
         const struct incident_trial_result *result = incident_trial_get_result(oncall->trial, i);
@@ -384,11 +384,11 @@ void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
     }
 
     const char *separator = ONCALL_TR(oncall, "Missed: ", "미달성 목표: ");
-    for (uint32_t i = 0; i < oncall->incident->goal_count + JUDGE_STANDARD_GOALS; i++) {
-        if (judge_goal_met(oncall->incident, i, &response->losses))
+    for (uint32_t i = 0; i < oncall->incident->goal_count + SCORECARD_STANDARD_GOALS; i++) {
+        if (scorecard_goal_met(oncall->incident, i, &response->losses))
             continue;
         text_add(to, separator);
-        judge_goal_add(to, oncall->incident, i, oncall->options.language);
+        scorecard_goal_add(to, oncall->incident, i, oncall->options.language);
         separator = ONCALL_TR(oncall, "; ", ", ");
     }
 }
@@ -397,7 +397,7 @@ uint32_t oncall_list_goals(const struct oncall *oncall, struct oncall_goal goals
 {
     const struct incident *incident = oncall->incident;
     uint32_t count = 0, hidden_count = 0;
-    for (uint32_t i = 0; i < incident->goal_count + JUDGE_STANDARD_GOALS; i++) {
+    for (uint32_t i = 0; i < incident->goal_count + SCORECARD_STANDARD_GOALS; i++) {
         bool is_hidden =
             i < incident->goal_count && incident->goals[i].condition && !retro_is_revealed(oncall);
         if (is_hidden && hidden_count++)
@@ -407,9 +407,9 @@ uint32_t oncall_list_goals(const struct oncall *oncall, struct oncall_goal goals
         if (is_hidden)
             text_add(&text, ONCALL_TR(oncall, "Fix the cause", "원인 해결"));
         else
-            judge_goal_add(&text, incident, i, oncall->options.language);
+            scorecard_goal_add(&text, incident, i, oncall->options.language);
         goal->met = !is_hidden && oncall->comparison_done &&
-                    judge_goal_met(incident, i, &oncall->comparison->total);
+                    scorecard_goal_met(incident, i, &oncall->comparison->total);
     }
     return count;
 }

@@ -3,7 +3,7 @@
  * shared_results.h.
  */
 #include "lab/modes/on_call/rules/play/on_call_state.h"
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,7 +66,7 @@ static void make_own_result(struct oncall *oncall, struct shared_result *shared)
              oncall->shared_results.player_name[0] ? oncall->shared_results.player_name
                                                    : ONCALL_TR(oncall, "You", "나"));
     text_clear(&changes);
-    shared->missed_goal = !judge_passes(oncall->incident, &result.total);
+    shared->missed_goal = !scorecard_passes(oncall->incident, &result.total);
     text_add(&changes, shared->missed_goal ? MISSED_MARK : "");
     append_change_list(oncall, &changes);
     set_result_losses(shared, &result.total);

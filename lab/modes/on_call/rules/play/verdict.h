@@ -1,11 +1,11 @@
-/* Connects an on-call session to its judge: the goals that the player sees, and the changes. */
+/* Connects an on-call session to its scorecard: the goals that the player sees, and the changes. */
 #ifndef LAB_MODES_ON_CALL_RULES_PLAY_VERDICT_H
 #define LAB_MODES_ON_CALL_RULES_PLAY_VERDICT_H
 
-#include "lab/modes/on_call/rules/judge.h"
+#include "lab/modes/on_call/rules/scorecard.h"
 #include "lab/modes/on_call/rules/play/on_call.h"
 
-#define ONCALL_GOALS_MAX (INCIDENT_GOALS + JUDGE_STANDARD_GOALS)
+#define ONCALL_GOALS_MAX (INCIDENT_GOALS + SCORECARD_STANDARD_GOALS)
 
 struct oncall_goal {
     char text[300];

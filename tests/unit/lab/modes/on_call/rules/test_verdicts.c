@@ -41,7 +41,7 @@ static void added_load_does_not_dilute_downtime(void **state)
 {
     struct oncall *oncall = open_test_oncall();
     struct attempt attempt = {oncall->incident, oncall->session,
-                              judge_open(oncall->incident, oncall->session)};
+                              scorecard_open(oncall->incident, oncall->session)};
     (void)state;
     attempt_line(&attempt, "add client dummy on internet to=redis-1 op=get rate=200/s");
     assert_int_equal(
@@ -51,7 +51,7 @@ static void added_load_does_not_dilute_downtime(void **state)
     assert_in_range(
         advance_attempt(&attempt, oncall->paged_ns + 40 * SECOND_NS).totals[INCIDENT_DOWNTIME],
         20 * SECOND_NS, 24 * SECOND_NS);
-    judge_close(attempt.judge);
+    scorecard_close(attempt.scorecard);
     drill_close(drill_of(oncall));
 }
 
@@ -61,12 +61,12 @@ static void a_route_keeps_its_cpu_time(void **state)
     (void)state;
     assert_true(session_line(oncall->session, "route render \"work 5ms\"", &(struct error){0}));
     struct attempt attempt = {oncall->incident, oncall->session,
-                              judge_open(oncall->incident, oncall->session)};
+                              scorecard_open(oncall->incident, oncall->session)};
     attempt_line(&attempt, "route render \"work 1ms\"");
-    assert_int_equal(judge_violations(attempt.judge, attempt.session), DEFECT_WORK);
+    assert_int_equal(scorecard_violations(attempt.scorecard, attempt.session), DEFECT_WORK);
     attempt_line(&attempt, "route render \"work 2ms; work 3ms\"");
-    assert_int_equal(judge_violations(attempt.judge, attempt.session), 0);
-    judge_close(attempt.judge);
+    assert_int_equal(scorecard_violations(attempt.scorecard, attempt.session), 0);
+    scorecard_close(attempt.scorecard);
     drill_close(drill_of(oncall));
 }
 
@@ -91,12 +91,12 @@ static void requests_must_reach_their_own_shard(void **state)
                  {"set api-3 read_from=db-2", DEFECT_WORK}};
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/11-one-in-four");
     struct attempt attempt = {oncall->incident, oncall->session,
-                              judge_open(oncall->incident, oncall->session)};
+                              scorecard_open(oncall->incident, oncall->session)};
     (void)state;
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         attempt_line(&attempt, steps[i].line);
         advance_attempt(&attempt, session_now(attempt.session) + SECOND_NS);
-        if (judge_violations(attempt.judge, attempt.session) != steps[i].violations)
+        if (scorecard_violations(attempt.scorecard, attempt.session) != steps[i].violations)
             fail_msg("wrong verdict after `%s`", steps[i].line);
     }
 
@@ -105,7 +105,7 @@ static void requests_must_reach_their_own_shard(void **state)
     int64_t failed = advance_attempt(&attempt, now_ns + 40 * SECOND_NS).totals[INCIDENT_FAILED];
     const struct incident_losses losses = advance_attempt(&attempt, now_ns + 50 * SECOND_NS);
     assert_in_range(losses.totals[INCIDENT_FAILED] - failed, 400, 600);
-    judge_close(attempt.judge);
+    scorecard_close(attempt.scorecard);
     drill_close(drill_of(oncall));
 }
 

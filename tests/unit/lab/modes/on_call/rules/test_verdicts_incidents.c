@@ -49,7 +49,7 @@ static struct attempt start_fix(const struct attempt *from)
         uint64_t delay_ns = incident_command_delay(
             incident, session_variant(attempt.session, 0)->world, &step->command);
         advance_attempt(&attempt, session_now(from->session) + step->after_ns + delay_ns);
-        judge_command(attempt.judge, attempt.session, &step->command, &error);
+        scorecard_command(attempt.scorecard, attempt.session, &step->command, &error);
     }
     return attempt;
 }
@@ -70,7 +70,7 @@ static struct incident_losses try_prompt_fix(const struct attempt *paged)
     do {
         assert_verdict(incident, session_now(fixed.session) < end_ns);
         losses = advance_attempt(&fixed, session_now(fixed.session) + 10 * SECOND_NS);
-    } while (!judge_passes(incident, &losses));
+    } while (!scorecard_passes(incident, &losses));
     assert_verdict(incident, try_stopping(&fixed, KIND_CLIENT, SECOND_NS).defects & DEFECT_TRAFFIC);
     assert_verdict(incident,
                    try_stopping(&fixed, KIND_MONITOR, SECOND_NS).defects & DEFECT_MONITOR);
@@ -90,30 +90,30 @@ static void try_loopholes(const char *folder)
 {
     struct oncall *oncall = open_oncall_at(folder);
     const struct incident *incident = oncall->incident;
-    struct attempt idle = {incident, oncall->session, judge_open(incident, oncall->session)};
+    struct attempt idle = {incident, oncall->session, scorecard_open(incident, oncall->session)};
     advance_attempt(&idle, oncall->paged_ns + incident->investigation_ns);
     const struct incident_losses prompt = try_prompt_fix(&idle);
     struct incident_losses losses = try_stopping(&idle, KIND_CLIENT, MINUTES(1));
-    assert_verdict(incident, !judge_passes(incident, &losses) &&
+    assert_verdict(incident, !scorecard_passes(incident, &losses) &&
                                  losses.totals[INCIDENT_DOWNTIME] >= (int64_t)MINUTES(1));
     losses = try_stopping(&idle, KIND_MONITOR, SECOND_NS);
-    assert_verdict(incident, !judge_goal_met(incident, incident->goal_count + 1, &losses));
+    assert_verdict(incident, !scorecard_goal_met(incident, incident->goal_count + 1, &losses));
 
     /* Five minutes of investigation still pass, but waiting for a fault to end by itself fails. */
     static const unsigned self_healing_minutes[100] = {[3] = 11, [4] = 8, [6] = 6, [8] = 13};
     unsigned minutes = self_healing_minutes[strtoul(incident->id, NULL, 10) % 100];
     for (unsigned minute = 1; minute <= (minutes ? minutes : 5); minute++) {
         losses = advance_attempt(&idle, oncall->paged_ns + MINUTES(minute));
-        assert_verdict(incident, !judge_passes(incident, &losses));
+        assert_verdict(incident, !scorecard_passes(incident, &losses));
         if (minutes && minute == 3) {
             losses = try_late_fix(&idle);
-            assert_verdict(incident, judge_passes(incident, &losses));
+            assert_verdict(incident, scorecard_passes(incident, &losses));
         }
     }
     losses = try_late_fix(&idle);
-    assert_verdict(incident, judge_prefers(incident, &prompt, &losses));
-    assert_verdict(incident, judge_passes(incident, &losses) == !minutes);
-    judge_close(idle.judge);
+    assert_verdict(incident, scorecard_prefers(incident, &prompt, &losses));
+    assert_verdict(incident, scorecard_passes(incident, &losses) == !minutes);
+    scorecard_close(idle.scorecard);
     drill_close(drill_of(oncall));
 }
 
@@ -158,14 +158,14 @@ static void a_change_must_preserve_the_work_and_the_alerts(void **state)
             oncall = open_oncall_at(folder);
         }
         struct attempt paged = {oncall->incident, oncall->session,
-                                judge_open(oncall->incident, oncall->session)};
+                                scorecard_open(oncall->incident, oncall->session)};
         struct attempt attempt = branch_attempt(&paged);
         attempt_line(&attempt, rows[i].line);
-        if (judge_violations(attempt.judge, attempt.session) != rows[i].violations)
+        if (scorecard_violations(attempt.scorecard, attempt.session) != rows[i].violations)
             fail_msg("wrong verdict for `%s`", rows[i].line);
         int64_t failed = finish_attempt(&attempt, 2 * SECOND_NS).totals[INCIDENT_FAILED];
         assert_true(failed >= 100 || !(rows[i].violations & (DEFECT_WORK | DEFECT_TRAFFIC)));
-        judge_close(paged.judge);
+        scorecard_close(paged.scorecard);
     }
     drill_close(drill_of(oncall));
 }
