@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/judge/cheats/cheats.h"
+#include "lab/session/language/goal.h"
 
 #define MINUTE_NS (60 * SECOND_NS)
 
@@ -86,8 +87,9 @@ bool scorecard_prefers(const struct incident *incident, const struct incident_lo
 
 bool incident_goal_uses_metric(const struct incident_goal *goal, const char *metric)
 {
-    return goal->condition && strcspn(goal->condition, " ") == strlen(metric) &&
-           strncmp(goal->condition, metric, strlen(metric)) == 0;
+    struct goal parsed;
+    return goal->condition && goal_parse(&parsed, goal->condition) &&
+           strcmp(parsed.metric.path, metric) == 0;
 }
 
 /* Matches the whole word, or the component name in a word such as `worker.rate`. */
