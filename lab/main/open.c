@@ -52,11 +52,6 @@ bool open_item(struct model *model, const char *target, unsigned item)
     return opened;
 }
 
-bool open_word(struct model *model, const char *target)
-{
-    return open_item(model, target, 0);
-}
-
 static void open_list(struct model *model, const struct address *address)
 {
     for (const struct mode *const *mode = modes; *mode; mode++) {

@@ -10,9 +10,7 @@
 char *open_resolve_path(const char *target, enum shelf *shelf);
 /* Opens a world, lesson, experiment, incident, project or deployment file, by path or by name.
  * Returns false with the reason in the message, which is empty if an import has already printed its
- * errors. */
-bool open_word(struct model *model, const char *target);
-/* Like open_word, at a project's finding or a brief's level. */
+ * errors. `item` is a project's finding or a brief's level to start at, or 0. */
 bool open_item(struct model *model, const char *target, unsigned item);
 /* On failure, returns false with the reason in the message. Home stays open, or the embedded
  * frame stays empty. */

@@ -79,13 +79,6 @@ void link_heal_all(struct world *world)
     world->reachability_changed = 1;
 }
 
-void link_drop_next(struct world *world, uint32_t from, uint32_t to, unsigned kind, uint32_t count)
-{
-    uint32_t way = way_need(world, from, to);
-    if (way != 0)
-        way_at(world, way)->drop[kind] += count;
-}
-
 bool link_drop_after(struct world *world, uint32_t from, uint32_t to, unsigned kind, uint32_t count,
                      uint32_t skip)
 {

@@ -90,7 +90,7 @@ static void engine_hold(void *state, long operations)
     struct header *header = engine->header;
     struct event event;
     for (long i = 0; i < operations; i++) {
-        queue_pop(&header->region, &header->queue, &event);
+        queue_pop_until(&header->region, &header->queue, TIME_NEVER, &event);
         engine_handlers[event.kind](engine, &event);
     }
 }
@@ -216,7 +216,7 @@ static void engine_fire(struct engine *engine)
     struct payload payload = {{{0}}};
     struct event event;
     while (queue_next(&header->region, &header->queue) <= engine->now_ns) {
-        queue_pop(&header->region, &header->queue, &event);
+        queue_pop_until(&header->region, &header->queue, TIME_NEVER, &event);
         struct deadline *deadline = &engine->deadlines[event.who];
         if (deadline->due_ns <= engine->now_ns) {
             deadline->due_ns = engine->now_ns + SECOND_NS;

@@ -94,7 +94,7 @@ static void engine_run(void *state, long customers)
     uint64_t until = engine->stay.count + (uint64_t)customers;
     struct event event;
     while (engine->stay.count < until) {
-        queue_pop(&engine->header->region, &engine->header->queue, &event);
+        queue_pop_until(&engine->header->region, &engine->header->queue, TIME_NEVER, &event);
         handlers[event.kind](engine, event.time_ns);
     }
 }

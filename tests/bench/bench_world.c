@@ -57,7 +57,7 @@ static double bare_seconds(uint64_t events)
     double start = clock_seconds();
     for (uint64_t i = 0; i < events; i++) {
         queue_next(&world->region, &world->queue);
-        queue_pop(&world->region, &world->queue, &event);
+        queue_pop_until(&world->region, &world->queue, TIME_NEVER, &event);
         queue_push(&world->region, &world->queue, event.time_ns + 500000 + i % 1000,
                    KIND_WORLD << 8, 1, &payload);
     }

@@ -2,6 +2,7 @@
  * and beside the lab. Options: --ascii, --watch FILE.  Keys: q ends, ! aborts, f turns frames on
  * and off, t opens a field. */
 #include <signal.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,19 @@ struct demo {
     uint64_t longest_ns;
     bool moving, field_open;
 };
+
+__attribute__((format(printf, 6, 7))) static int canvas_print(struct canvas *canvas, int row,
+                                                              int column, int limit,
+                                                              enum style style, const char *format,
+                                                              ...)
+{
+    char text[2048];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    return canvas_write(canvas, row, column, limit, style, text);
+}
 
 static void draw_parts(struct demo *demo)
 {

@@ -54,8 +54,7 @@ struct experiment_result {
         growing_probes; /* The probes that measure a downtime which was still growing at the end. */
     /* The operation that each fault ran, unless it was skipped. */
     struct plan_operation operations[EXPERIMENT_FAULTS];
-    /* The totals now, and just before each fault that was not skipped. */
-    struct experiment_damage damage, damage_before[EXPERIMENT_FAULTS];
+    struct experiment_damage damage;
     /* The components of the two causes in `damage.requests`, or "". */
     char failure_component[NAME_BYTES], blocker_component[NAME_BYTES];
     struct fix_judgment fix;

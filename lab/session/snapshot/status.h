@@ -165,10 +165,6 @@ void status_history_free(struct status_history *history);
 /* The number of samples up to and including `time_ns`. */
 uint32_t status_history_until(const struct status_history *history, uint64_t time_ns);
 
-/* Returns what users have suffered from the last sample at or before `from_ns` until `status`. */
-struct impact status_impact_since(const struct system_status *status,
-                                  const struct status_history *history, uint64_t from_ns);
-
 /* The worst moment from `from_ns` on: the first at which LOST has its final value; without a loss
  * the last with the lowest share of successful requests; if none failed, that of the highest p99.
  * Returns `from_ns` if there is no such sample. */

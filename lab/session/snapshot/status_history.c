@@ -106,12 +106,3 @@ uint64_t status_worst_moment(const struct status_history *history, uint64_t from
     }
     return success_percent(lowest) < 100 ? lowest->now_ns : slowest->now_ns;
 }
-
-struct impact status_impact_since(const struct system_status *status,
-                                  const struct status_history *history, uint64_t from_ns)
-{
-    const uint32_t count = status_history_until(history, from_ns);
-    if (count == 0)
-        return status->impact;
-    return impact_between(&history->samples[count - 1].impact, &status->impact);
-}

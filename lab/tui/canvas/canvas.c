@@ -1,7 +1,6 @@
 /* The grid of cells: writing text into it, reading rows out of it. */
 #include "lab/tui/canvas/canvas.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -177,17 +176,6 @@ int canvas_write(struct canvas *canvas, int row, int column, int limit, enum sty
     if (*text)
         note_cut(canvas, row, end - 1, text, in_number);
     return column;
-}
-
-int canvas_print(struct canvas *canvas, int row, int column, int limit, enum style style,
-                 const char *format, ...)
-{
-    char text[2048]; /* more than the widest row of wide signs takes */
-    va_list arguments;
-    va_start(arguments, format);
-    int length = vsnprintf(text, sizeof text, format, arguments);
-    va_end(arguments);
-    return length < 0 ? column : canvas_write(canvas, row, column, limit, style, text);
 }
 
 static bool is_blank(const struct canvas *canvas, int row, int column, int end)

@@ -109,8 +109,6 @@ void canvas_scrolls(struct canvas *canvas, int lines, int seen);
  * blank, since half a number is another one. */
 int canvas_write(struct canvas *canvas, int row, int column, int limit, enum style style,
                  const char *text);
-int canvas_print(struct canvas *canvas, int row, int column, int limit, enum style style,
-                 const char *format, ...) __attribute__((format(printf, 6, 7)));
 
 /* Cells that a text takes; the same rules as drawing. */
 int canvas_width(const char *text);

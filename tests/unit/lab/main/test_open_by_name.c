@@ -61,7 +61,7 @@ static void every_listed_name_opens_its_item(void **state)
     lab->model.slices = true;
     for (char *row = strtok_r(output, "\n", &rest); row; row = strtok_r(NULL, "\n", &rest)) {
         assert_int_equal(sscanf(row, "%15s %63s %255[^\n]", kind, name, title), 3);
-        if (manual_find(name) || !content_exists(name) || !open_word(&lab->model, name) ||
+        if (manual_find(name) || !content_exists(name) || !open_item(&lab->model, name, 0) ||
             !is_item_open(lab, kind, name, title))
             fail_msg("This row does not open: %s", row);
         experiments += strcmp(kind, "explore") == 0;
@@ -167,7 +167,7 @@ static void a_descriptive_alias_opens_its_lesson(void **state)
                                              {"concurrency-control", "19-coupons"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++) {
-        assert_true(open_word(&lab->model, aliases[i][0]));
+        assert_true(open_item(&lab->model, aliases[i][0], 0));
         assert_string_equal(flow_of(&lab->model)->lesson->id, aliases[i][1]);
         model_home(&lab->model);
     }

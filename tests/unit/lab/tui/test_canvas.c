@@ -175,7 +175,7 @@ static void marks_and_letters_are_composed(void **state)
 static void print_formats(void **state)
 {
     struct canvas *canvas = *state;
-    assert_int_equal(canvas_print(canvas, 0, 0, 0, STYLE_TEXT, "%s %d건", "남은", 42), 9);
+    assert_int_equal(canvas_write(canvas, 0, 0, 0, STYLE_TEXT, "남은 42건"), 9);
     assert_row(canvas, 0, "남은 42건");
 }
 

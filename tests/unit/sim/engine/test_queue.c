@@ -93,7 +93,7 @@ static void step_pop(struct model *model)
 {
     struct fixture *fixture = model->fixture;
     struct event event;
-    bool popped = queue_pop(&fixture->region, &fixture->queue, &event);
+    bool popped = queue_pop_until(&fixture->region, &fixture->queue, TIME_NEVER, &event);
     assert_int_equal(popped, model->count > 0);
     assert_false(queue_cancel(&fixture->region, &fixture->queue, model->fired));
     if (!popped) {
@@ -227,7 +227,7 @@ static void a_cancelled_event_gives_its_slot_back(void **state)
     assert_true(region->arena_top - region->arena_offset < 200000);
     for (uint32_t i = 99990; i < 100000; i++) {
         struct event event;
-        assert_true(queue_pop(region, &fixture->queue, &event));
+        assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
         assert_int_equal(event.who, i);
     }
     free(fixture);
@@ -246,7 +246,7 @@ static void a_full_slab_and_used_up_numbers_are_said(void **state)
     assert_int_equal(queue_push(region, &fixture->queue, 5, 1, 9, &NOTHING), 0);
     assert_int_equal(region->full, 1);
     for (uint32_t i = 0; i < 3; i++) {
-        assert_true(queue_pop(region, &fixture->queue, &event));
+        assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
         assert_int_equal(event.who, i);
     }
     region->full = 0;
@@ -255,7 +255,7 @@ static void a_full_slab_and_used_up_numbers_are_said(void **state)
     assert_int_equal(last >> 24, (UINT64_C(1) << 40) - 1);
     assert_int_equal(queue_push(region, &fixture->queue, 6, 1, 2, &NOTHING), 0);
     assert_int_equal(region->slabs[SLAB_EVENT].live, 1);
-    assert_true(queue_pop(region, &fixture->queue, &event));
+    assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
     assert_int_equal(event.who, 1);
     free(fixture);
 }
@@ -269,7 +269,7 @@ static void a_full_arena_stops_pushes_and_not_what_waits(void **state)
     for (uint32_t i = 1; i <= 20; i++) {
         assert_true(queue_push(region, &fixture->queue, i * SECOND, 1, i, &NOTHING) != 0);
     }
-    assert_true(queue_pop(region, &fixture->queue, &event));
+    assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
     for (uint64_t bytes = 1 << 20; bytes > 0; bytes /= 2) {
         while (arena_take(region, bytes) != 0) {
         }
@@ -281,7 +281,7 @@ static void a_full_arena_stops_pushes_and_not_what_waits(void **state)
     assert_int_equal(region->slabs[SLAB_EVENT].live, 19 + more);
     assert_int_equal(fixture->queue.pending, 19 + more);
     for (uint32_t i = 0; i < 19 + more; i++) {
-        assert_true(queue_pop(region, &fixture->queue, &event));
+        assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
         assert_int_equal(event.who, i < more ? 21 + i : 2 + i - more);
     }
     free(fixture);
@@ -313,11 +313,11 @@ static void the_last_instants_keep_their_order(void **state)
         queue_push(region, &fixture->queue, TIME_NEVER - i / 2, 1, i, &NOTHING);
     }
     for (uint32_t i = 0; i < 100; i++) {
-        assert_true(queue_pop(region, &fixture->queue, &event));
+        assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
         assert_int_equal(event.time_ns, TIME_NEVER - (99 - i) / 2);
         assert_int_equal(event.who, (99 - i) / 2 * 2 + i % 2);
     }
-    assert_false(queue_pop(region, &fixture->queue, &event));
+    assert_false(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
     free(fixture);
 }
 
@@ -339,11 +339,11 @@ static void a_burst_before_an_open_slot_keeps_its_order(void **state)
             queue_push(region, &fixture->queue, 11 * SECOND + i * SECOND / 20, 1, i, &NOTHING);
         }
         for (uint32_t i = 0; i < 1500; i++) {
-            assert_true(queue_pop(region, &fixture->queue, &event));
+            assert_true(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
             assert_true(event.time_ns >= before_ns);
             before_ns = event.time_ns;
         }
-        assert_false(queue_pop(region, &fixture->queue, &event));
+        assert_false(queue_pop_until(region, &fixture->queue, TIME_NEVER, &event));
         free(fixture);
     }
 }

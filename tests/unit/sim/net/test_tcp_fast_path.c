@@ -210,7 +210,7 @@ static void run_for(uint64_t duration_ns)
     if (twin->in_ticks)
         until_ns -= until_ns % TCP_TICK_NS;
     while (next_event_ns(world) <= until_ns) {
-        assert_true(queue_pop(&world->region, &world->queue, &event));
+        assert_true(queue_pop_until(&world->region, &world->queue, TIME_NEVER, &event));
         world->now_ns = event.time_ns;
         note_event(&event);
         bool is_segment = event_what(&event) == TCP_EVENT_SEGMENT;

@@ -126,7 +126,7 @@ static void expect_oom_killer(uint32_t machine, uint64_t delay_ns)
     struct machine_state *kernel = component_state(world, machine);
     const uint64_t expected_ns = world->now_ns + delay_ns;
     for (struct event event; kernel->killer == 0; tcp_event(world, &event)) {
-        assert_true(queue_pop(&world->region, &world->queue, &event));
+        assert_true(queue_pop_until(&world->region, &world->queue, TIME_NEVER, &event));
         world->now_ns = event.time_ns;
     }
     expect_near(world->now_ns, expected_ns);

@@ -141,7 +141,7 @@ static void advance(uint64_t duration_ns)
     while (queue_next(&world->region, &world->queue) <= until_ns) {
         struct event event;
         struct segment segment;
-        assert_true(queue_pop(&world->region, &world->queue, &event));
+        assert_true(queue_pop_until(&world->region, &world->queue, TIME_NEVER, &event));
         world->now_ns = event.time_ns;
         memcpy(&segment, &event.payload, sizeof segment);
         if (event_what(&event) == TCP_EVENT_SEGMENT && segment.to != script.end) {

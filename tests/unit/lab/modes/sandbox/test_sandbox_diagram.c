@@ -84,7 +84,7 @@ static void check_world(const char *name, enum language language)
     struct lab *lab = page_open(language, 80, 24);
     const struct look *look = &lab->model.look;
     memset(layouts, 0, sizeof layouts);
-    assert_true(open_word(&lab->model, name));
+    assert_true(open_item(&lab->model, name, 0));
     run_command(lab, "run", "3s");
     check_layouts(lab, layouts);
 
@@ -161,7 +161,7 @@ static void the_largest_system_leaves_a_blank_row_at_80x24(void **state)
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = page_open(language, 80, 24);
-        assert_true(open_word(&lab->model, "spring-chat"));
+        assert_true(open_item(&lab->model, "spring-chat", 0));
         /* Users who fetch after each acknowledgment would have no downtime to show. */
         run_command(lab, "set", "people catch_up_on_ack=no");
         run_command(lab, "run", "3s");

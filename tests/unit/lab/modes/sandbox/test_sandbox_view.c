@@ -12,7 +12,7 @@ static struct lab *open_system_by_name(const char *name)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
-    assert_true(open_word(&lab->model, name));
+    assert_true(open_item(&lab->model, name, 0));
     return lab;
 }
 
@@ -34,7 +34,7 @@ static void a_system_runs_when_it_opens_except_in_plain_mode(void **state)
     struct lab *lab = open_system_by_name("two-web");
     assert_true(lab->model.drive.playing);
     lab->model.slices = false;
-    assert_true(open_word(&lab->model, "one-redis"));
+    assert_true(open_item(&lab->model, "one-redis", 0));
     assert_false(lab->model.drive.playing);
     close_lab(lab);
 }
@@ -148,7 +148,7 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
     assert_shows(lab, "d diagram");
     run_command(lab, "add store spare on spare-1");
     assert_shows(lab, "d picture");
-    assert_true(open_word(&lab->model, "one-redis"));
+    assert_true(open_item(&lab->model, "one-redis", 0));
     assert_hides(lab, "d picture");
     close_lab(lab);
 }
@@ -180,7 +180,7 @@ static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(voi
     run_command(lab, "run 1s");
     type(lab, "B");
     assert_shows(lab, "200/s now");
-    assert_true(open_word(&lab->model, "one-redis"));
+    assert_true(open_item(&lab->model, "one-redis", 0));
     assert_shows(lab, "Throughput");
     close_lab(lab);
 }

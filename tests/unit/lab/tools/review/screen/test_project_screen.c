@@ -18,7 +18,7 @@ static void test_a_finding_is_listed_and_replayed(void **state)
     model->slices = true;
     assert_non_null(mkdtemp(folder));
     write_file("compose.yaml", "services:\n  sessions:\n    image: redis:7\n");
-    assert_true(open_word(model, folder));
+    assert_true(open_item(model, folder, 0));
     assert_shows(lab, "Simulating faults.");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "The search is paused.");
@@ -42,7 +42,7 @@ static void test_a_finding_is_listed_and_replayed(void **state)
     assert_string_equal(model->script, review->world);
 
     snprintf(compose, sizeof compose, "%s/compose.yaml", folder);
-    assert_true(open_word(model, compose));
+    assert_true(open_item(model, compose, 0));
     assert_null(project_view_of(model)->review);
     assert_shows(lab, "sessions");
     close_lab(lab);
@@ -55,7 +55,7 @@ static void a_replay_ends_on_the_count_of_its_finding(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
     (void)state;
-    assert_true(open_word(model, OUTAGE_SOURCE_DIR "/tests/review/shop"));
+    assert_true(open_item(model, OUTAGE_SOURCE_DIR "/tests/review/shop", 0));
     const struct review_counts counts = project_view_of(model)->review->findings[0].counts;
     assert_true(counts.failed > 0 && counts.unrelated_failed > 0);
     assert_shows(lab, "Impact at 200 requests/s");
