@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
+#include "sim/engine/hash.h"
 #include "sim/route/route.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/net/link.h"
@@ -347,15 +348,6 @@ static bool running_check(struct world *world, uint32_t id, const struct kind *k
     return true;
 }
 
-/* FNV-1a: a text enters the trace's digest by what it says, not by where it stands. */
-static uint64_t words_digest(const char *words)
-{
-    uint64_t digest = 14695981039346656037u;
-    for (; *words; words++)
-        digest = (digest ^ (unsigned char)*words) * 1099511628211u;
-    return digest;
-}
-
 /* Puts pairs that were read and checked: into the process, if it runs, and its configuration file.
  */
 static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
@@ -375,7 +367,7 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
             component_at(world, id)->written[i / 64] &= ~(UINT64_C(1) << i % 64);
         bool words = kind->parameters[i].unit == UNIT_TEXT;
         trace(world, id, TRACE_SET, i,
-              words ? words_digest(string_at(world, (ref)pairs->values[i])) : pairs->values[i]);
+              words ? hash_string(string_at(world, (ref)pairs->values[i])) : pairs->values[i]);
         if (runs && kind->changed && i < restart_first_row(kind))
             kind->changed(world, id, i);
     }

@@ -5,6 +5,7 @@
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/nginx_files.h"
+#include "sim/engine/str.h"
 
 #define FRONTEND_NAME "front" /* of the only one there is */
 #define BACKEND_NAME  "back"
@@ -162,13 +163,8 @@ static bool set_server(struct world *world, uint32_t id, const struct command *w
 /* False: it is no whole number, or none that fits. */
 static bool number_read(const char *words, uint64_t *number)
 {
-    *number = 0;
-    for (const char *at = words; *at != 0; at++) {
-        if (*at < '0' || *at > '9' || *number > 10000000)
-            return false;
-        *number = *number * 10 + (uint64_t)(*at - '0');
-    }
-    return *words != 0 && *number <= 10000000;
+    const char *end = str_read_number(words, 10000000, number);
+    return end != NULL && *end == 0;
 }
 
 /* Of the frontend: how many clients it accepts; more wait in the kernel.  Of a server: how many

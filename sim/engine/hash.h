@@ -4,6 +4,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #define HASH_START UINT64_C(14695981039346656037)
 #define HASH_PRIME UINT64_C(1099511628211)
@@ -13,6 +14,11 @@ static inline uint64_t hash_add_bytes(uint64_t hash, const void *bytes, size_t c
     for (size_t i = 0; i < count; i++)
         hash = (hash ^ ((const unsigned char *)bytes)[i]) * HASH_PRIME;
     return hash;
+}
+
+static inline uint64_t hash_string(const char *string)
+{
+    return hash_add_bytes(HASH_START, string, strlen(string));
 }
 
 #endif

@@ -1,5 +1,6 @@
 /* Values with units: reading and showing them. */
 #include "sim/engine/value.h"
+#include "sim/engine/str.h"
 
 #include <string.h>
 
@@ -119,21 +120,6 @@ static const struct unit_row units[UNIT_COUNTED] = {
 const char *unit_name(enum unit unit)
 {
     return units[unit].name;
-}
-
-static bool same_letters(const char *a, const char *b)
-{
-    for (;; a++, b++) {
-        char x = *a, y = *b;
-        if (x >= 'A' && x <= 'Z')
-            x = (char)(x - 'A' + 'a');
-        if (y >= 'A' && y <= 'Z')
-            y = (char)(y - 'A' + 'a');
-        if (x != y)
-            return false;
-        if (!x)
-            return true;
-    }
 }
 
 /* Finds a word of "no=0|unlimited=max" (or "a|b|c": its place). */
@@ -305,7 +291,7 @@ static bool number_parse(const char *words, enum unit unit, uint64_t *number, st
         return true;
     }
     for (const struct suffix *s = row->suffixes; s->words; s++) {
-        if (!same_letters(rest, s->words))
+        if (!str_span_is_nocase(rest, strlen(rest), s->words))
             continue;
         uint64_t per = 1, one = s->scale;
         if (unit == UNIT_RATE) {

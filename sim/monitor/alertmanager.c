@@ -7,6 +7,7 @@
 #include "sim/monitor/monitor_state.h"
 
 #include "sim/client/downtime.h"
+#include "sim/engine/str.h"
 
 #define MAINTENANCE_NS (30 * SECOND_NS) /* Dispatcher.run removes empty groups this often. */
 #define DELAY_NS       (2 * MS_NS)      /* maximum delay in handling a tick or sending a message */
@@ -50,15 +51,10 @@ static struct group_key key_of(const struct world *world, uint32_t id,
 
 bool group_by_check(const char *labels, struct error *error)
 {
-    static const char *const known[] = {"alertname", "name", "severity", "le", "...", NULL};
     char label[NAME_BYTES];
-    while (text_list_next(&labels, label, sizeof label)) {
-        unsigned i = 0;
-        while (known[i] != NULL && strcmp(known[i], label) != 0)
-            i++;
-        if (known[i] == NULL)
+    while (text_list_next(&labels, label, sizeof label))
+        if (!word_listed(label, "alertname name severity le ..."))
             return error_set(error, ERROR_GROUP_BY, MONITOR_GROUP_BY, label);
-    }
     return true;
 }
 

@@ -3,17 +3,8 @@
 
 #include <string.h>
 
+#include "sim/engine/str.h"
 #include "sim/engine/text.h"
-
-/* Spring's AbstractHandshakeHandler accepts only these two spellings. */
-static bool head_lists_upgrade(const char *connection)
-{
-    char token[16];
-    while (text_list_next(&connection, token, sizeof token))
-        if (strcmp(token, "upgrade") == 0 || strcmp(token, "Upgrade") == 0)
-            return true;
-    return false;
-}
 
 static void head_append_with_port(struct text *text, const char *authority)
 {
@@ -45,7 +36,7 @@ uint16_t request_head_flags(const struct request_head *head)
         flags |= HEAD_INVALID_HOST;
     if (!text_same_key(head->upgrade, "websocket"))
         flags |= HEAD_NO_UPGRADE;
-    if (!head_lists_upgrade(head->connection))
+    if (!(word_listed("upgrade", head->connection) || word_listed("Upgrade", head->connection)))
         flags |= HEAD_NO_CONNECTION;
     if (!head_is_same_origin(head))
         flags |= HEAD_CROSS_ORIGIN;

@@ -119,9 +119,9 @@ static bool check_gzip_level(struct nginx_conf *conf, const struct nginx_directi
 static bool check_error_log(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     for (uint32_t i = 2; i < directive->count; i++) {
-        if (nginx_after_prefix(directive->words[i], "debug_"))
+        if (str_after_prefix(directive->words[i], "debug_"))
             return nginx_report_unsupported(conf, directive, directive->words[i], "log level");
-        if (!nginx_list_has("emerg alert crit error warn notice info debug", directive->words[i]))
+        if (!word_listed(directive->words[i], "emerg alert crit error warn notice info debug"))
             return NGINX_REFUSE(conf, directive, "invalid log level \"%s\"", directive->words[i]);
         if (i > 2)
             return NGINX_REFUSE(conf, directive, "duplicate log level \"%s\"", directive->words[i]);
@@ -173,7 +173,7 @@ static bool check_choices(struct nginx_conf *conf, const struct nginx_directive 
     for (uint32_t i = 1; i < directive->count; i++) {
         char word[NGINX_NAME];
         text_add_lower(&TEXT_CLEARED(word), directive->words[i]);
-        if (!nginx_list_has(choices, word))
+        if (!word_listed(word, choices))
             return NGINX_REFUSE(conf, directive, "invalid value \"%s\"", directive->words[i]);
     }
     return true;

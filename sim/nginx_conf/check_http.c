@@ -39,7 +39,7 @@ uint32_t nginx_count_listening_sockets(const struct nginx_conf *conf)
 bool nginx_check_listen(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     struct nginx_address address;
-    if (nginx_after_prefix(directive->words[1], "unix:"))
+    if (str_after_prefix(directive->words[1], "unix:"))
         return nginx_report_unsupported(conf, directive, directive->words[1], "address");
     const char *error = nginx_parse_listen(directive->words[1], &address);
     if (!error && !host_resolves(conf, address.host))
@@ -51,11 +51,10 @@ bool nginx_check_listen(struct nginx_conf *conf, const struct nginx_directive *d
     for (uint32_t i = 2; i < directive->count; i++) {
         char key[NGINX_NAME];
         text_add_bytes(&TEXT_CLEARED(key), directive->words[i], strcspn(directive->words[i], "="));
-        if (nginx_list_has("ssl http2 quic proxy_protocol bind deferred reuseport backlog rcvbuf "
-                           "sndbuf fastopen ipv6only so_keepalive accept_filter",
-                           key))
+        if (word_listed(key, "ssl http2 quic proxy_protocol bind deferred reuseport backlog rcvbuf "
+                             "sndbuf fastopen ipv6only so_keepalive accept_filter"))
             return nginx_report_unsupported(conf, directive, key, "parameter");
-        if (!nginx_list_has("default_server default", directive->words[i]))
+        if (!word_listed(directive->words[i], "default_server default"))
             return NGINX_REFUSE(conf, directive, "invalid parameter \"%s\"", directive->words[i]);
     }
 
@@ -148,7 +147,7 @@ bool nginx_check_location(struct nginx_conf *conf, const struct nginx_directive 
         return NGINX_REFUSE(conf, directive,
                             "location \"%s\" cannot be inside the exact location \"%s\"", path,
                             outer);
-    if (!nginx_after_prefix(path, outer))
+    if (!str_after_prefix(path, outer))
         return NGINX_REFUSE(conf, directive, "location \"%s\" is outside location \"%s\"", path,
                             outer);
     return true;
@@ -203,7 +202,7 @@ bool nginx_check_upstream(struct nginx_conf *conf, const struct nginx_directive 
 bool nginx_check_method(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     for (const struct nginx_directive *other = directive->parent + 1; other < directive; other++) {
-        if (nginx_list_has("least_conn ip_hash hash random keepalive", other->words[0])) {
+        if (word_listed(other->words[0], "least_conn ip_hash hash random keepalive")) {
             nginx_notify(conf, nginx_problem_at(NGINX_WARNING, directive),
                          "load balancing method redefined");
             break;
@@ -216,7 +215,7 @@ bool nginx_check_method(struct nginx_conf *conf, const struct nginx_directive *d
 static bool method_allows_backup(const struct nginx_directive *server)
 {
     for (const struct nginx_directive *other = server - 1; other > server->parent; other--)
-        if (nginx_list_has("least_conn ip_hash hash random", other->words[0]))
+        if (word_listed(other->words[0], "least_conn ip_hash hash random"))
             return nginx_directive_is(other, "least_conn");
     return true;
 }
@@ -235,7 +234,7 @@ bool nginx_check_upstream_server(struct nginx_conf *conf, const struct nginx_dir
     }
     if (server.max_conns != 0)
         return nginx_report_unsupported(conf, directive, "max_conns", "parameter");
-    if (nginx_after_prefix(directive->words[1], "unix:"))
+    if (str_after_prefix(directive->words[1], "unix:"))
         return nginx_report_unsupported(conf, directive, directive->words[1], "address");
 
     struct nginx_address address;
@@ -266,9 +265,9 @@ bool nginx_check_proxy_pass(struct nginx_conf *conf, const struct nginx_directiv
     const char *url = directive->words[1], *path;
     if (!nginx_check_variable_syntax(conf, directive))
         return false;
-    if (strchr(url, '$') || nginx_name_equals("https://", url, 8) || strstr(url, "://unix:"))
+    if (strchr(url, '$') || str_span_is_nocase(url, 8, "https://") || strstr(url, "://unix:"))
         return nginx_report_unsupported(conf, directive, url, "URL");
-    if (!nginx_name_equals("http://", url, 7))
+    if (!str_span_is_nocase(url, 7, "http://"))
         return NGINX_REFUSE(conf, directive, "invalid URL prefix");
 
     struct nginx_address address;
@@ -392,7 +391,7 @@ bool nginx_check_map(struct nginx_conf *conf, const struct nginx_directive *dire
 bool nginx_check_map_entry(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     const char *key = directive->words[0];
-    if (directive->count == 1 && nginx_list_has("hostnames volatile", key))
+    if (directive->count == 1 && word_listed(key, "hostnames volatile"))
         return nginx_report_unsupported(conf, directive, key, "parameter");
     if (directive->count != 2)
         return NGINX_REFUSE(conf, directive, "invalid number of the map parameters");
@@ -416,8 +415,7 @@ static bool may_have_other_variables(const struct nginx_conf *conf)
 {
     for (uint32_t i = 0; conf->warn && i < conf->count; i++) {
         const struct nginx_directive *directive = &conf->directives[i];
-        if (nginx_list_has("set geo split_clients auth_request_set load_module",
-                           directive->words[0]))
+        if (word_listed(directive->words[0], "set geo split_clients auth_request_set load_module"))
             return true;
         for (uint32_t j = 0; j < directive->count; j++)
             if (strstr(directive->words[j], "(?"))
@@ -451,9 +449,9 @@ static void check_variables_exist(struct nginx_conf *conf, const struct nginx_di
     else if (nginx_directive_is(directive, "proxy_set_header") &&
              is_header_compiled(conf, directive))
         check_word_variables(conf, directive, nginx_directive_word(directive, 2));
-    else if (nginx_list_has("proxy_cache_bypass proxy_redirect root index try_files add_header "
-                            "log_format",
-                            directive->words[0]))
+    else if (word_listed(directive->words[0],
+                         "proxy_cache_bypass proxy_redirect root index try_files add_header "
+                         "log_format"))
         for (uint32_t i = 1; i < directive->count; i++)
             check_word_variables(conf, directive, directive->words[i]);
 }

@@ -109,7 +109,7 @@ static const struct nginx_variable *find_evaluated_variable(const char *name)
 
 bool nginx_is_evaluated_variable(const char *name)
 {
-    return nginx_after_prefix(name, "http_") || find_evaluated_variable(name);
+    return str_after_prefix(name, "http_") || find_evaluated_variable(name);
 }
 
 static void expand_map(struct nginx_evaluation *evaluation, const struct nginx_directive *map,
@@ -123,8 +123,7 @@ static void expand_map(struct nginx_evaluation *evaluation, const struct nginx_d
     while ((entry = nginx_conf_next(evaluation->conf, map, entry, NULL))) {
         const char *key = entry->words[0];
         has_regex |= key[0] == '~';
-        if (!nginx_list_has("default include", key) &&
-            nginx_same_name(key + (key[0] == '\\'), source))
+        if (!word_listed(key, "default include") && nginx_same_name(key + (key[0] == '\\'), source))
             break;
     }
     if (!entry) {
@@ -139,7 +138,7 @@ static void expand_variable(struct nginx_evaluation *evaluation, const char *nam
 {
     const struct nginx_directive *map = nginx_conf_map(evaluation->conf, name);
     const struct nginx_variable *variable = find_evaluated_variable(name);
-    const char *header = nginx_after_prefix(name, "http_");
+    const char *header = str_after_prefix(name, "http_");
     if (map) {
         expand_map(evaluation, map, text);
     } else if (variable) {
@@ -217,7 +216,7 @@ static void forward_path(struct nginx_evaluation *evaluation, struct text *text)
     if (evaluation->pass->parent)
         nginx_parse_location(evaluation->pass->parent, &prefix);
 
-    if (uri && !strchr(url, '$') && !strstr(url, "://unix:") && nginx_after_prefix(path, prefix)) {
+    if (uri && !strchr(url, '$') && !strstr(url, "://unix:") && str_after_prefix(path, prefix)) {
         text_add(text, uri);
         path += strlen(prefix);
     }
@@ -263,8 +262,8 @@ bool nginx_directive_is_evaluated(const struct nginx_directive *directive)
     char header[NGINX_NAME];
     text_add_lower(&TEXT_CLEARED(header), nginx_directive_word(directive, 1));
     if (nginx_directive_is(directive, "proxy_set_header"))
-        return nginx_list_has(
-            "host upgrade connection origin sec-websocket-key sec-websocket-version", header);
+        return word_listed(
+            header, "host upgrade connection origin sec-websocket-key sec-websocket-version");
     return nginx_directive_is(directive, "map") || nginx_directive_is(directive->parent, "map");
 }
 

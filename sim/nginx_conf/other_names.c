@@ -135,8 +135,8 @@ static const char changeable_variables[] =
 bool nginx_is_other_directive(const char *name)
 {
     for (size_t i = 0; i < sizeof other_directives / sizeof *other_directives; i++) {
-        const char *rest = nginx_after_prefix(name, other_directives[i].prefix);
-        if (rest && nginx_list_has(other_directives[i].names, rest))
+        const char *rest = str_after_prefix(name, other_directives[i].prefix);
+        if (rest && word_listed(rest, other_directives[i].names))
             return true;
     }
     return false;
@@ -144,19 +144,15 @@ bool nginx_is_other_directive(const char *name)
 
 bool nginx_is_fixed_variable(const char *name)
 {
-    return nginx_list_has(fixed_variables, name);
+    return word_listed(name, fixed_variables);
 }
 
 bool nginx_is_builtin_variable(const char *name)
 {
-    static const char *const prefixes[] = {
-        "http_", "sent_http_",     "sent_trailer_",     "cookie_",
-        "arg_",  "upstream_http_", "upstream_trailer_", "upstream_cookie_"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-        if (nginx_after_prefix(name, prefixes[i]))
-            return true;
+    if (str_match_prefix(name, "http_|sent_http_|sent_trailer_|cookie_|arg_|upstream_http_|"
+                               "upstream_trailer_|upstream_cookie_"))
+        return true;
 
     const bool is_capture = name[0] >= '1' && name[0] <= '9';
-    return is_capture || nginx_is_fixed_variable(name) ||
-           nginx_list_has(changeable_variables, name);
+    return is_capture || nginx_is_fixed_variable(name) || word_listed(name, changeable_variables);
 }

@@ -165,7 +165,7 @@ const struct nginx_directive *nginx_conf_select_location(const struct nginx_conf
                                                          const char *path)
 {
     const struct nginx_directive *best = select_prefix_location(conf, server, path);
-    const bool skips_regexes = nginx_after_prefix(nginx_directive_word(best, 1), "^~") != NULL;
+    const bool skips_regexes = str_after_prefix(nginx_directive_word(best, 1), "^~") != NULL;
     if (best && location_match(best) == NGINX_PREFIX && !nginx_location_redirects(best, path)) {
         const struct nginx_directive *nested = nginx_conf_select_location(conf, best, path);
         if (nested)

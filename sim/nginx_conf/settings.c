@@ -59,7 +59,7 @@ static void read_next_upstream(const struct nginx_conf *conf, struct nginx_setti
             char word[NGINX_NAME];
             text_add_lower(&TEXT_CLEARED(word), line->words[i]);
             /* `updating` concerns only a cache. */
-            if (strcmp(word, "updating") != 0 && !nginx_list_has(text.at, word))
+            if (strcmp(word, "updating") != 0 && !word_listed(word, text.at))
                 text_printf(&text, "%s%s", text.used > 0 ? " " : "", word);
         }
     if (text.used == 0)
@@ -102,7 +102,7 @@ static void read_upstream_settings(const struct nginx_conf *conf, struct nginx_s
 
         /* The cache wraps the method that precedes it, so a later method replaces both. */
         if (!conf->has_default_keepalive &&
-            nginx_list_has("least_conn ip_hash hash random", directive->words[0]))
+            word_listed(directive->words[0], "least_conn ip_hash hash random"))
             settings->keepalive = 0;
     }
 }

@@ -88,7 +88,7 @@ const struct nginx_directive *nginx_conf_find(const struct nginx_conf *conf,
     const struct nginx_directive *found = nginx_conf_next(conf, block, NULL, name);
     if (!nginx_is_inherited(name))
         return found;
-    while (!found && block && !nginx_list_has("upstream stream", block->words[0])) {
+    while (!found && block && !word_listed(block->words[0], "upstream stream")) {
         block = block->parent;
         found = nginx_conf_next(conf, block, NULL, name);
     }
@@ -139,13 +139,13 @@ void nginx_conf_target(const struct nginx_conf *conf, const struct nginx_directi
     for (const struct nginx_directive *set = pass; bytes > 0 && set > conf->directives;) {
         set--;
         if (nginx_directive_is(set, "set") && set->count == 3 &&
-            nginx_name_equals(set->words[1], url, bytes)) {
+            str_span_is_nocase(url, bytes, set->words[1])) {
             url = skip_url_scheme(set->words[2]);
             break;
         }
     }
 
     bytes = url[0] == '$';
-    bytes += strcspn(url + bytes, nginx_after_prefix(url, "unix:") ? "" : "/?$");
+    bytes += strcspn(url + bytes, str_after_prefix(url, "unix:") ? "" : "/?$");
     text_add_bytes(&(struct text){text_terminated(target), NGINX_NAME, 0, false}, url, bytes);
 }

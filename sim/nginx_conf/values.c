@@ -9,46 +9,16 @@
 #define NGINX_DAY_MS  86400000ull
 #define NGINX_YEAR_MS (365 * NGINX_DAY_MS)
 
-bool nginx_name_equals(const char *name, const char *text, size_t bytes)
-{
-    for (size_t i = 0; i < bytes; i++)
-        if (!name[i] || ascii_lower(name[i]) != ascii_lower(text[i]))
-            return false;
-    return !name[bytes];
-}
-
 bool nginx_same_name(const char *a, const char *b)
 {
-    return nginx_name_equals(a, b, strlen(b));
-}
-
-bool nginx_list_has(const char *list, const char *word)
-{
-    while (*list) {
-        size_t bytes = strcspn(list, " ");
-        if (strncmp(list, word, bytes) == 0 && !word[bytes])
-            return true;
-        list += bytes + (list[bytes] == ' ');
-    }
-    return false;
-}
-
-const char *nginx_after_prefix(const char *text, const char *prefix)
-{
-    size_t bytes = strlen(prefix);
-    return strncmp(text, prefix, bytes) == 0 ? text + bytes : NULL;
+    return str_span_is_nocase(b, strlen(b), a);
 }
 
 /* Returns the text after the digits, or NULL if they overflow. */
 static const char *read_leading_digits(const char *at, uint64_t *number)
 {
-    for (*number = 0; ascii_is_digit(*at); at++) {
-        uint64_t digit = (uint64_t)(*at - '0');
-        if (*number > (INT64_MAX - digit) / 10)
-            return NULL;
-        *number = *number * 10 + digit;
-    }
-    return at;
+    *number = 0;
+    return ascii_is_digit(*at) ? str_read_number(at, INT64_MAX, number) : at;
 }
 
 bool nginx_parse_number(const char *text, uint64_t *number)
@@ -65,7 +35,7 @@ bool nginx_is_size(const char *text)
 {
     uint64_t value;
     const char *end = read_leading_digits(text, &value);
-    return end && end != text && (!*end || nginx_list_has("k K m M g G", end));
+    return end && end != text && (!*end || word_listed(end, "k K m M g G"));
 }
 
 bool nginx_parse_time(const char *text, enum nginx_time_units units, uint64_t *ns)
@@ -172,7 +142,7 @@ bool nginx_is_numeric_host(const char *host)
 bool nginx_is_default_listen(const struct nginx_directive *listen)
 {
     for (uint32_t i = 2; i < listen->count; i++)
-        if (nginx_list_has("default_server default", listen->words[i]))
+        if (word_listed(listen->words[i], "default_server default"))
             return true;
     return false;
 }
@@ -181,13 +151,13 @@ bool nginx_parse_server_parameter(const char *word, enum nginx_time_units units,
                                   struct nginx_server *server)
 {
     const char *equals = strchr(word, '=');
-    if (nginx_after_prefix(word, "weight="))
+    if (str_after_prefix(word, "weight="))
         return nginx_parse_number(equals + 1, &server->weight) && server->weight > 0;
-    if (nginx_after_prefix(word, "max_fails="))
+    if (str_after_prefix(word, "max_fails="))
         return nginx_parse_number(equals + 1, &server->max_fails);
-    if (nginx_after_prefix(word, "max_conns="))
+    if (str_after_prefix(word, "max_conns="))
         return nginx_parse_number(equals + 1, &server->max_conns);
-    if (nginx_after_prefix(word, "fail_timeout="))
+    if (str_after_prefix(word, "fail_timeout="))
         return nginx_parse_time(equals + 1, units, &server->fail_timeout_ns);
 
     if (strcmp(word, "backup") == 0)
@@ -216,9 +186,9 @@ enum nginx_match nginx_parse_location(const struct nginx_directive *location, co
     const char *first = nginx_directive_word(location, 1);
     if (location->count > 2) {
         *path = location->words[2];
-        if (!nginx_list_has("= ^~ ~ ~*", first))
+        if (!word_listed(first, "= ^~ ~ ~*"))
             return NGINX_BAD_MODIFIER;
-    } else if (nginx_after_prefix(first, "^~")) {
+    } else if (str_after_prefix(first, "^~")) {
         *path = first + 2;
     } else {
         *path = first + (first[0] == '=');

@@ -3,6 +3,7 @@
 #define SIM_NGINX_CONF_VALUES_H
 
 #include "sim/nginx_conf/nginx_conf.h"
+#include "sim/engine/str.h"
 
 /* nginx's timers in milliseconds accept no months or years, and those in seconds no `ms`. */
 enum nginx_time_units { NGINX_ANY_UNITS, NGINX_MILLISECONDS, NGINX_SECONDS };
@@ -13,13 +14,7 @@ struct nginx_address {
     bool has_port;
 };
 
-/* Compares `name` with the first `bytes` of `text`, ignoring case. */
-bool nginx_name_equals(const char *name, const char *text, size_t bytes);
 bool nginx_same_name(const char *a, const char *b);
-/* Whether a list that is separated by spaces has exactly this word. */
-bool nginx_list_has(const char *list, const char *word);
-/* Returns the rest of the text, or NULL if it has no such prefix. */
-const char *nginx_after_prefix(const char *text, const char *prefix);
 
 bool nginx_parse_number(const char *text, uint64_t *number);
 bool nginx_is_size(const char *text);

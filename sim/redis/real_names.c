@@ -5,7 +5,8 @@
  */
 #include <string.h>
 
-#include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
+#include "sim/engine/text.h"
 #include "sim/redis/real_names.h"
 
 /* Each list is a single string with a space before and after every name. The groups are those of
@@ -136,17 +137,9 @@ static const char settings[] =
 
 static bool name_is_listed(const char *names, const char *name)
 {
-    size_t length = strlen(name);
-    if (length == 0 || strchr(name, ' ') != NULL)
-        return false;
-    for (const char *at = names; *at != '\0'; at++) {
-        size_t matched = 0;
-        while (*at == ' ' && matched < length && at[1 + matched] == ascii_lower(name[matched]))
-            matched++;
-        if (*at == ' ' && matched == length && at[1 + matched] == ' ')
-            return true;
-    }
-    return false;
+    char lower[64];
+    text_add_lower(&TEXT_CLEARED(lower), name);
+    return word_listed(lower, names);
 }
 
 const char *redis_command_group(const char *name)

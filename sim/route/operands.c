@@ -1,6 +1,7 @@
 /* Parses the operands of steps: terms, variables, components, items and outcomes. */
 #include "sim/engine/ascii.h"
 #include "sim/engine/need.h"
+#include "sim/engine/str.h"
 #include "sim/kafka/broker.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/route/parser.h"
@@ -256,16 +257,6 @@ static bool check_no_unit(const struct parser *p, const char *word)
     return true;
 }
 
-/* Such a word cannot be a variable, so the term before it is missing. */
-static bool starts_clause(const char *word)
-{
-    static const char *const keywords[] = {"where", "for", "limit", "offset", "catch"};
-    for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++)
-        if (strcmp(word, keywords[i]) == 0)
-            return true;
-    return false;
-}
-
 static bool parse_term_word(struct parser *p, const char *word, enum shape shape, bool has_row,
                             struct route_term *term)
 {
@@ -291,7 +282,8 @@ static bool parse_term_word(struct parser *p, const char *word, enum shape shape
     } else if (term->type == TERM_ABSENT) {
         return check_no_unit(p, word) &&
                parser_fail_word(p, word,
-                                consists_of(word, LOWER DIGITS "_") && !starts_clause(word)
+                                consists_of(word, LOWER DIGITS "_") &&
+                                        !word_listed(word, "where for limit offset catch")
                                     ? ROUTE_UNASSIGNED
                                     : ERROR_EXTRA_WORD,
                                 p->usage);

@@ -4,6 +4,7 @@
  * These checks run only after a line has failed to parse, so they never change what is accepted.
  */
 #include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
 #include "sim/route/parser.h"
 #include "sim/route/syntax.h"
 
@@ -77,13 +78,9 @@ static const struct {
  * parenthesis. */
 static bool is_among(const char *word, const char *list)
 {
-    char lower[DRAFT_LINE_BYTES], item[NAME_BYTES];
+    char lower[DRAFT_LINE_BYTES];
     text_add_lower(&TEXT_CLEARED(lower), word);
-    lower[lower[0] ? 1 + strcspn(lower + 1, "(") : 0] = 0;
-    while (text_list_next(&list, item, sizeof item))
-        if (strcmp(item, lower) == 0)
-            return true;
-    return false;
+    return lower[0] && span_listed(lower, 1 + strcspn(lower + 1, "("), list);
 }
 
 static bool has_later_word(const struct parser *p, const char *list)

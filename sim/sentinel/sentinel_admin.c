@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/sentinel/sentinel_query.h"
+#include "sim/engine/str.h"
 #include "sim/machine/log.h"
 #include "sim/redis/replication/repl.h"
 
@@ -229,12 +230,8 @@ static const struct {
 
 bool sentinel_is_unsimulated_subcommand(const char *name)
 {
-    static const char *const names[] = {"DEBUG", "INFO-CACHE", "IS-MASTER-DOWN-BY-ADDR",
-                                        "PENDING-SCRIPTS", "SIMULATE-FAILURE"};
-    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (text_same_key(name, names[i]))
-            return true;
-    return false;
+    return key_listed(name,
+                      "DEBUG INFO-CACHE IS-MASTER-DOWN-BY-ADDR PENDING-SCRIPTS SIMULATE-FAILURE");
 }
 
 bool sentinel_takes_master_name(const char *subcommand)

@@ -26,9 +26,9 @@ static unsigned parse_cluster_option(const char *word, const char *value,
     } else if (value != NULL && str_equals(word, "--cluster-replicas")) {
         if (!shell_parse_number(value, UINT16_MAX, &options->replicas))
             options->replicas = 0; /* redis-cli uses atoi(3). */
-    } else if (!shell_is_one_of(word, "-h -p -a")) {
+    } else if (!key_listed(word, "-h -p -a")) {
         if (options->unknown_option == NULL &&
-            !shell_is_one_of(word, "-c --raw --no-raw --no-auth-warning --verbose"))
+            !key_listed(word, "-c --raw --no-raw --no-auth-warning --verbose"))
             options->unknown_option = word;
         return 1;
     }

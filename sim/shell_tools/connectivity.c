@@ -194,7 +194,7 @@ bool shell_dig(const struct shell_run *run)
             is_short = true;
         else if (name == NULL && strchr("+-@", *word) == NULL)
             name = word;
-        else if (!shell_is_one_of(word, "A"))
+        else if (!key_listed(word, "A"))
             return false;
     }
     if (name == NULL)
@@ -232,7 +232,7 @@ bool shell_ssh(const struct shell_run *run)
     uint32_t id;
     unsigned at = 1;
     while (*command_word(run->words, at) == '-')
-        at += shell_is_one_of(command_word(run->words, at), "-o -i -l") ? 2 : 1;
+        at += key_listed(command_word(run->words, at), "-o -i -l") ? 2 : 1;
     if (at >= run->words->count)
         return false;
     const char *name = command_word(run->words, at);

@@ -146,8 +146,8 @@ static bool lsof_state_is_listed(const char *states, const char *state)
         return true;
     text_printf(&TEXT(excluded), "^%s", state);
     if (states[0] == '^')
-        return !shell_is_one_of(excluded, states);
-    return shell_is_one_of(state, states);
+        return !key_listed(excluded, states);
+    return key_listed(state, states);
 }
 
 static bool lsof_item_matches(const struct lsof_item *item, const struct process *process,
@@ -158,8 +158,8 @@ static bool lsof_item_matches(const struct lsof_item *item, const struct process
         return strncmp(process->name, item->value, strlen(item->value)) == 0;
     if (item->option == 'p')
         return shell_parse_number(item->value, UINT32_MAX, &pid) && pid == process->pid;
-    return item->value[0] == 0 || shell_is_one_of(row->words[SS_LOCAL_PORT], item->value) ||
-           shell_is_one_of(row->words[SS_PEER_PORT], item->value);
+    return item->value[0] == 0 || key_listed(row->words[SS_LOCAL_PORT], item->value) ||
+           key_listed(row->words[SS_PEER_PORT], item->value);
 }
 
 /* Returns true if the socket is listed, and then marks the items that it matches as found. */

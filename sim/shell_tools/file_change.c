@@ -174,7 +174,7 @@ const char *file_change_parent_error(const struct file_change *change,
 {
     const struct file_operand parent = file_operand_child(file, "..");
     if (parent.entry.source == TREE_NONE || file->name[0] == 0 ||
-        shell_is_one_of(parent.entry.path, "/proc /sys"))
+        key_listed(parent.entry.path, "/proc /sys"))
         return NO_SUCH_FILE;
     if (!tree_entry_is_directory(&parent.entry))
         return NOT_A_DIRECTORY;

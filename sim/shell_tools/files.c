@@ -148,7 +148,7 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     if (entry.source == TREE_NONE && file_tree_contains("/etc/nginx", entry.path))
         return FILE_MISSING;
     if (entry.source == TREE_NONE &&
-        shell_is_one_of(entry.path, "/var/log/syslog /var/log/messages /var/log/kern.log")) {
+        key_listed(entry.path, "/var/log/syslog /var/log/messages /var/log/kern.log")) {
         error_set(run->error, &syslog_is_in_journal, 0, entry.path);
         return FILE_NOT_SIMULATED;
     }
@@ -231,7 +231,7 @@ static void cat_append_named(const struct shell_run *run, const char *path, bool
 bool shell_cat(const struct shell_run *run)
 {
     const char *mode = command_word(run->words, 1);
-    if (shell_is_one_of(mode, "--named --recursive")) {
+    if (key_listed(mode, "--named --recursive")) {
         for (unsigned i = 2; i < run->words->count; i++)
             cat_append_named(run, command_word(run->words, i), mode[2] == 'r', true);
         return true;

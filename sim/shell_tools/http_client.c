@@ -215,7 +215,7 @@ static struct message client_build_message(const struct http_client *client,
         header = HTTP_CLOSE;
         message.flags |= HTTP_FLAG_CLOSE;
     }
-    if (shell_is_one_of(request->method, "POST PATCH LOCK"))
+    if (key_listed(request->method, "POST PATCH LOCK"))
         message.flags |= HTTP_FLAG_POST;
 
     message.bytes =

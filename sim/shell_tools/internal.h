@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/engine/names.h"
+#include "sim/engine/str.h"
 #include "sim/machine/calendar.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
@@ -77,8 +78,6 @@ bool shell_parse_options(const struct command *args, const char *letters, const 
 bool shell_parse_number(const char *word, uint64_t max_value, uint64_t *number);
 /* Parses seconds such as 2 or 0.5. NULL and 0, which means no limit, leave *time_ns unchanged. */
 bool shell_parse_seconds(const char *word, uint64_t *time_ns);
-/* Returns whether the word is in a space-separated list, ignoring case. */
-bool shell_is_one_of(const char *word, const char *list);
 /* Returns whether `words` contains any of the alternatives in `list`, such as "a|b c". */
 bool shell_contains_any(const char *words, const char *list);
 

@@ -230,9 +230,9 @@ static bool journal_parse_priority(const char *word, enum log_severity *severity
     if (strstr(word, "..") != NULL)
         word = strstr(word, "..") + 2;
     for (*severity = SEVERITY_INFO; *severity < SEVERITY_EMERG; ++*severity)
-        if (shell_is_one_of(word, names[*severity]))
+        if (key_listed(word, names[*severity]))
             return true;
-    return shell_is_one_of(word, names[SEVERITY_EMERG]);
+    return key_listed(word, names[SEVERITY_EMERG]);
 }
 
 static bool journal_parse_time(const struct shell_run *run, const char *word, int64_t *time_ns)
@@ -259,7 +259,7 @@ bool shell_journalctl(const struct shell_run *run)
     uint64_t lines = flags['f'] ? 10 : UINT64_MAX;
     if (!shell_parse_number(flags['n'], UINT32_MAX, &lines) ||
         (flags['p'] && !journal_parse_priority(flags['p'], &journal.min_severity)) ||
-        (flags['o'] && !shell_is_one_of(flags['o'], "short cat")))
+        (flags['o'] && !key_listed(flags['o'], "short cat")))
         return false;
     if (!journal_parse_time(run, flags['S'], &journal.since_ns) ||
         !journal_parse_time(run, flags['U'], &journal.until_ns))

@@ -108,6 +108,6 @@ bool shell_nginx(const struct shell_run *run)
     }
     if (shows_version)
         return true;
-    return options.values['s'] && shell_is_one_of(options.values['s'], "reload stop quit") &&
+    return options.values['s'] && key_listed(options.values['s'], "reload stop quit") &&
            nginx_command_signal(run, id, options.values['s']);
 }

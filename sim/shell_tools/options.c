@@ -46,12 +46,8 @@ bool shell_parse_number(const char *word, uint64_t max_value, uint64_t *number)
 {
     if (word == NULL)
         return true;
-    size_t digits = strspn(word, "0123456789");
-    if (digits == 0 || digits > 18 || word[digits] != 0)
-        return false;
-    for (*number = 0; *word != 0; word++)
-        *number = *number * 10 + (uint64_t)(*word - '0');
-    return *number <= max_value;
+    const char *end = str_read_number(word, max_value, number);
+    return end != NULL && *end == 0 && end - word <= 18;
 }
 
 bool shell_parse_seconds(const char *word, uint64_t *time_ns)
@@ -73,15 +69,6 @@ bool shell_parse_seconds(const char *word, uint64_t *time_ns)
     if (sum_ns != 0)
         *time_ns = sum_ns;
     return true;
-}
-
-bool shell_is_one_of(const char *word, const char *list)
-{
-    char item[40];
-    while (text_list_next(&list, item, sizeof item))
-        if (text_same_key(word, item))
-            return true;
-    return false;
 }
 
 bool shell_contains_any(const char *words, const char *list)

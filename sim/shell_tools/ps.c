@@ -54,7 +54,7 @@ static enum column column_of(char *name)
 {
     unsigned i = 0;
     name[strcspn(name, "=")] = 0;
-    while (i < COLUMNS && !shell_is_one_of(name, columns[i].names))
+    while (i < COLUMNS && !key_listed(name, columns[i].names))
         i++;
     return (enum column)i;
 }
@@ -164,7 +164,7 @@ static bool parse_ps_arguments(const struct command *args, struct listing *listi
             if (!parse_sort_order(word[6] == '=' ? word + 7 : command_word(args, ++i),
                                   &listing->order))
                 return false;
-        } else if (shell_is_one_of(word, "--no-headers --no-heading")) {
+        } else if (key_listed(word, "--no-headers --no-heading")) {
             listing->no_header = true;
         } else if (!parse_option_letters(args, &i, listing)) {
             return false;

@@ -8,14 +8,13 @@
 static bool is_read_only_redis_command(const struct command *args)
 {
     const char *first = command_word(args, 0);
-    if (shell_is_one_of(first, "config slowlog client cluster sentinel memory latency pubsub"))
-        return shell_is_one_of(
-            command_word(args, 1),
-            "get len list info nodes slots shards masters master replicas slaves "
-            "sentinels ckquorum get-master-addr-by-name doctor stats usage latest "
-            "channels numsub keyslot myid");
-    return shell_is_one_of(first, "ping info role dbsize get mget exists ttl pttl type strlen keys "
-                                  "scan lastsave time echo llen");
+    if (key_listed(first, "config slowlog client cluster sentinel memory latency pubsub"))
+        return key_listed(command_word(args, 1),
+                          "get len list info nodes slots shards masters master replicas slaves "
+                          "sentinels ckquorum get-master-addr-by-name doctor stats usage latest "
+                          "channels numsub keyslot myid");
+    return key_listed(first, "ping info role dbsize get mget exists ttl pttl type strlen keys "
+                             "scan lastsave time echo llen");
 }
 
 static bool reject_redis_write(const struct shell_run *run, uint32_t id, const struct command *args)
@@ -50,8 +49,8 @@ bool shell_redis_cli(const struct shell_run *run)
     unsigned at = 1;
     bool raw = false;
     for (; *(word = command_word(run->words, at)) == '-';
-         at += shell_is_one_of(word, "-c --raw") || word == mode ? 1 : 2)
-        if (shell_is_one_of(word, "--latency --scan --bigkeys"))
+         at += key_listed(word, "-c --raw") || word == mode ? 1 : 2)
+        if (key_listed(word, "--latency --scan --bigkeys"))
             mode = word;
         else if (str_equals(word, "--raw"))
             raw = true;

@@ -243,7 +243,7 @@ static uint8_t unit_query_status(const struct world *world, const char *verb, ui
     enum unit_state state = id ? unit_state(world, id) : SERVICE_DEAD;
     if (str_equals(verb, "is-failed"))
         return state != SERVICE_FAILED;
-    if (shell_is_one_of(verb, "cat is-enabled"))
+    if (key_listed(verb, "cat is-enabled"))
         return id == 0;
     if (id == 0 && str_equals(verb, "status"))
         return 4;
@@ -337,7 +337,7 @@ bool shell_systemctl(const struct shell_run *run)
         return str_equals(options.operands[0], "status");
     }
     const char *verb = options.operands[0];
-    if (shell_is_one_of(verb, "start stop restart kill")) {
+    if (key_listed(verb, "start stop restart kill")) {
         uint32_t id = service_find_unit(run, options.operands[1]);
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
@@ -346,7 +346,7 @@ bool shell_systemctl(const struct shell_run *run)
         return append_unit_properties(run, &options);
     if (str_equals(verb, "reload"))
         return options.operand_count == 2 && service_reload(run, options.operands[1]);
-    if (!shell_is_one_of(verb, "status cat is-active is-failed is-enabled"))
+    if (!key_listed(verb, "status cat is-active is-failed is-enabled"))
         return false;
     for (unsigned i = 1; i < options.operand_count; i++) {
         const char *name = options.operands[i];
@@ -360,7 +360,7 @@ bool shell_systemctl(const struct shell_run *run)
         else if (str_equals(verb, "cat"))
             SAY(run->text, "No files found for {}{}.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));
-        else if (shell_is_one_of(verb, "is-active is-failed"))
+        else if (key_listed(verb, "is-active is-failed"))
             SAY(run->text, "{}\n",
                 W(states[id ? unit_state(run->world, id) : SERVICE_DEAD].active));
         else if (id == 0)

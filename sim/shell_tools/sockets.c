@@ -47,17 +47,16 @@ static void for_each_socket(const struct shell_run *run, const char *filter, ss_
     struct ss_row row = {{"LISTEN", "0", "4096", "0.0.0.0:", "9090", "0.0.0.0:", "*"}, 0};
     while ((row.owner = component_next(run->world, row.owner, KIND_MONITOR)) != 0)
         if (is_process_on_machine(run->world, row.owner, run->machine) &&
-            component_at(run->world, row.owner)->up &&
-            (!filter || shell_is_one_of(filter, "listening")))
+            component_at(run->world, row.owner)->up && (!filter || key_listed(filter, "listening")))
             visit(user, &row);
     tcp_each_socket(run->world, run->machine, filter, filter_socket,
                     &(struct socket_visitor){run->world, visit, user});
     row = (struct ss_row){{"LISTEN", "0", "128", "0.0.0.0:", "22", "0.0.0.0:", "*"}, run->machine};
-    if (!filter || shell_is_one_of(filter, "listening"))
+    if (!filter || key_listed(filter, "listening"))
         visit(user, &row);
     row = (struct ss_row){{"ESTAB", "0", "0", "", "22", "10.0.0.254:", "51234"}, run->machine};
     SAY(&TEXT(row.words[SS_LOCAL]), "{a}:", N(tcp_address(run->world, run->machine)));
-    if (!filter || shell_is_one_of(filter, "established"))
+    if (!filter || key_listed(filter, "established"))
         visit(user, &row);
 }
 
@@ -206,22 +205,21 @@ static bool ss_parse_filter(const struct shell_options *options, struct ss_table
         text_printf(&text, "%s ", options->operands[i]);
 
     for (const char *rest = expression; text_list_next(&rest, key, sizeof key);) {
-        if (shell_is_one_of(key, "( ) and"))
+        if (key_listed(key, "( ) and"))
             continue;
         do {
             if (!text_list_next(&rest, value, sizeof value))
                 return false;
-        } while (shell_is_one_of(value, "= == eq"));
+        } while (key_listed(value, "= == eq"));
         if (str_equals(key, "state") && state->used == 0) {
             text_add(state, value);
             continue;
         }
-        if (!shell_is_one_of(key, "src dst sport dport") ||
-            value[strspn(value, "0123456789.:")] != 0)
+        if (!key_listed(key, "src dst sport dport") || value[strspn(value, "0123456789.:")] != 0)
             return false;
 
         const bool is_local = key[0] == 's';
-        const size_t address_bytes = shell_is_one_of(key, "src dst") ? strcspn(value, ":") : 0;
+        const size_t address_bytes = key_listed(key, "src dst") ? strcspn(value, ":") : 0;
         const char *port = value + address_bytes + (value[address_bytes] == ':');
         if (address_bytes != 0)
             text_printf(&TEXT(table->required[is_local ? SS_LOCAL : SS_PEER]),
@@ -366,14 +364,14 @@ bool shell_ip(const struct shell_run *run)
     unsigned at = 1;
     if (!shell_parse_options(run->words, "s4", "", &options) || options.operand_count == 0)
         return false;
-    bool show_addresses = shell_is_one_of(options.operands[0], "a addr address");
-    while (at < options.operand_count && shell_is_one_of(options.operands[at], "show s list dev"))
+    bool show_addresses = key_listed(options.operands[0], "a addr address");
+    while (at < options.operand_count && key_listed(options.operands[at], "show s list dev"))
         at++;
     if (at + 1 < options.operand_count ||
-        (!show_addresses && !shell_is_one_of(options.operands[0], "l link")))
+        (!show_addresses && !key_listed(options.operands[0], "l link")))
         return false;
     const char *device = at < options.operand_count ? options.operands[at] : NULL;
-    if (device && !shell_is_one_of(device, "lo eth0"))
+    if (device && !key_listed(device, "lo eth0"))
         SAY(run->text, "Device \"{}\" does not exist.\n", W(device));
     for (unsigned card = 0; card < 2; card++)
         if (!device || str_equals(device, card ? "eth0" : "lo"))

@@ -149,7 +149,7 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
         return FILE_FOUND;
     }
     const uint32_t nginx = service_find_nginx(run->world, run->machine);
-    if (shell_is_one_of(path, "/run/nginx.pid /var/run/nginx.pid") && nginx != 0 &&
+    if (key_listed(path, "/run/nginx.pid /var/run/nginx.pid") && nginx != 0 &&
         component_at(run->world, nginx)->up) {
         text_printf(run->text, "%u\n", component_pid(run->world, nginx));
         return FILE_FOUND;

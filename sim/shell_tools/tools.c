@@ -46,7 +46,7 @@ bool tools_tell(struct world *world, uint32_t machine, const struct command *arg
         return cluster_cli_run(&run, &options);
     const bool is_download = str_equals(name, "redis-cli") && has_argument(args, "--rdb");
     if (is_download ||
-        shell_is_one_of(
+        key_listed(
             name, "ls du cat tail grep cp scp mv rm ln unlink mkdir touch chown chmod install diff "
                   "md5sum sha1sum sha256sum redis-check-rdb redis-check-aof"))
         take_environment(&run, &words);

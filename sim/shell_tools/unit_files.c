@@ -40,11 +40,11 @@ const char *service_unit_name(const struct world *world, uint32_t id)
 uint32_t service_find_unit(const struct shell_run *run, const char *name)
 {
     uint32_t id = shell_find_service(run->world, run->machine, name);
-    if (id == 0 && shell_is_one_of(name, "nginx nginx.service"))
+    if (id == 0 && key_listed(name, "nginx nginx.service"))
         return service_find_nginx(run->world, run->machine);
-    if (id == 0 && shell_is_one_of(name, "redis redis.service"))
+    if (id == 0 && key_listed(name, "redis redis.service"))
         return shell_find_service(run->world, run->machine, "redis-server");
-    if (id == 0 && shell_is_one_of(name, "sentinel sentinel.service"))
+    if (id == 0 && key_listed(name, "sentinel sentinel.service"))
         return shell_find_service(run->world, run->machine, "redis-sentinel");
     return id;
 }

@@ -13,9 +13,7 @@ struct standby_names {
 
 static const char *skip_spaces(const char *at)
 {
-    while (*at == ' ')
-        at++;
-    return at;
+    return at + strspn(at, " ");
 }
 
 /* Reads one word, which is empty at punctuation or at the end of the text. */

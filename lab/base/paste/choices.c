@@ -12,6 +12,7 @@
 
 #include "lab/base/paste/quantities.h"
 #include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
 
 #define SYLLABLE_BYTES ((size_t)3)
 #define CIRCLED_ONE    0x2460
@@ -46,11 +47,6 @@ struct phrase {
     char text[CHAT_TEXT_BYTES];
 };
 
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 /* A comma that does not group digits becomes `comma`. */
 static struct phrase normalize(const char *message, char comma)
 {
@@ -63,10 +59,10 @@ static struct phrase normalize(const char *message, char comma)
         if (code_point >= CIRCLED_ONE && code_point < CIRCLED_ONE + 9) {
             phrase.text[used++] = ' ';
             phrase.text[used++] = (char)('1' + code_point - CIRCLED_ONE);
-        } else if (starts_with(at, "전부")) { /* A choice may use either word for "all". */
+        } else if (str_after_prefix(at, "전부")) { /* A choice may use either word for "all". */
             bytes = strlen("모두");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "모두");
-        } else if (at > message && starts_with(at, "번째")) { /* "첫번째" is two words. */
+        } else if (at > message && str_after_prefix(at, "번째")) { /* "첫번째" is two words. */
             bytes = strlen("번째");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "%s번째",
                                      ascii_is_digit(at[-1]) || at[-1] == ' ' ? "" : " ");
@@ -309,8 +305,9 @@ static void match_texts(struct reading *matcher)
             const char *text = matcher->choices[i].text;
             if (strlen(text) != bytes)
                 continue;
-            text +=
-                starts_with(text, "약 ") || starts_with(text, "about ") ? strcspn(text, " ") : 0;
+            text += (str_after_prefix(text, "약 ") != NULL) || str_after_prefix(text, "about ")
+                        ? strcspn(text, " ")
+                        : 0;
             struct phrase rest = matcher->rest;
             if (!erase(&rest, text))
                 continue;
@@ -392,7 +389,8 @@ static struct phrase_amounts read_phrase_amounts(const char *text)
         struct quantity quantity;
         const char *rest = quantity_read(text, &quantity);
         /* Before a number, "한" means "about". */
-        if (starts_with(text, "한 ") && quantity_read(text + strlen("한 "), &(struct quantity){0}))
+        if (str_after_prefix(text, "한 ") &&
+            quantity_read(text + strlen("한 "), &(struct quantity){0}))
             rest = NULL;
         if (rest && quantity_has_unit(rest)) {
             amounts.has_unit = true;
@@ -540,7 +538,7 @@ bool chat_is_addition(const char *message)
              !is_listed(word.text, "저도 나도 아마도 ", true)))
             return true;
     }
-    return starts_with(phrase.text, "and ") || message[0] == '+';
+    return (str_after_prefix(phrase.text, "and ") != NULL) || message[0] == '+';
 }
 
 bool chat_is_correction(const char *message)

@@ -64,13 +64,8 @@ static const struct address_parameter {
 
 static bool address_is_tracking(const char *name)
 {
-    static const char *const prefixes[] = {"utm", "_", "mc_", "pk_", "mtm_", "hsa_", "gad_", "n_"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-        if (strncmp(name, prefixes[i], strlen(prefixes[i])) == 0)
-            return true;
-
-    const size_t bytes = strlen(name);
-    return (bytes > 4 && strcmp(name + bytes - 4, "clid") == 0) ||
+    return str_match_prefix(name, "utm|_|mc_|pk_|mtm_|hsa_|gad_|n_") ||
+           (name[0] && str_ends_with(name + 1, "clid")) ||
            word_listed(name, "ref ref_src ref_url referrer source si igsh igshid gbraid wbraid "
                              "mibextid mkt_tok li_fat_id trk srsltid napm fromrss trackingcode");
 }

@@ -12,16 +12,11 @@
 #include "lab/base/paths/address.h"
 #include "lab/base/paths/drill_paths.h"
 #include "sim/engine/need.h"
+#include "sim/engine/str.h"
 #include "sim/engine/text.h"
 
 #define NAME_LENGTH       256
 #define EXPERIMENT_SUFFIX ".explore"
-
-static const char *path_base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
-}
 
 /* Removes trailing slashes, and resolves a path that ends in `.` or `..`. */
 static void normalize_content_path(const char *path, char plain[CONTENT_PATH_BYTES])
@@ -31,7 +26,7 @@ static void normalize_content_path(const char *path, char plain[CONTENT_PATH_BYT
     while (bytes > 1 && path[bytes - 1] == '/')
         bytes--;
     snprintf(plain, CONTENT_PATH_BYTES, "%.*s", (int)bytes, path);
-    const char *name = path_base_name(plain);
+    const char *name = path_base(plain);
     if (!name[strspn(name, ".")] && realpath(plain, real))
         memcpy(plain, real, sizeof real);
 }
@@ -40,7 +35,7 @@ void content_base_name(const char *path, struct text *name)
 {
     char plain[CONTENT_PATH_BYTES];
     normalize_content_path(path, plain);
-    text_add(name, path_base_name(plain));
+    text_add(name, path_base(plain));
 }
 
 /* Appends `@` and the name of the user's course folder, such as `course` for course/lessons.
@@ -48,23 +43,23 @@ void content_base_name(const char *path, struct text *name)
 static void append_course_suffix(struct text *id, char *folder)
 {
     for (unsigned category = 0; category < SHELVES; category++)
-        if (strcmp(path_base_name(folder), shelf_folders[category]) == 0) {
+        if (strcmp(path_base(folder), shelf_folders[category]) == 0) {
             *strrchr(folder, '/') = 0;
             break;
         }
     for (char *blank = folder; (blank = strchr(blank, ' ')) != NULL;)
         *blank = '-';
-    text_printf(id, "@%s", path_base_name(folder));
+    text_printf(id, "@%s", path_base(folder));
 }
 
 void content_id(const char *path, struct text *id)
 {
     char plain[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES], bundled_folder[CONTENT_PATH_BYTES];
     normalize_content_path(path, plain);
-    text_add(id, path_base_name(plain));
+    text_add(id, path_base(plain));
     if (file_type_of(plain) != FILE_TYPE_FOLDER)
         return;
-    *(char *)(path_base_name(plain)) = 0;
+    *(char *)(path_base(plain)) = 0;
     if (!file_real_path(plain[0] ? plain : ".", real))
         return;
     for (unsigned category = 0; category < SHELVES; category++)
@@ -76,7 +71,7 @@ void content_id(const char *path, struct text *id)
 
 static void short_name(const char *path, char name[NAME_LENGTH])
 {
-    const char *base_name = path_base_name(path);
+    const char *base_name = path_base(path);
     const char *dash = *base_name >= '0' && *base_name <= '9' ? strchr(base_name, '-') : NULL;
     size_t bytes = strlen(base_name);
     bool is_lab_file = bytes > 4 && strcmp(base_name + bytes - 4, ".lab") == 0;
@@ -118,13 +113,13 @@ static unsigned rank_name_match(const char *word, enum shelf category, const str
         return item->number && item->number == number ? 3 : 0;
     /* An id starts with the base name. Check that first, because computing the rest takes many
      * system calls. */
-    const char *base_name = path_base_name(item->path);
+    const char *base_name = path_base(item->path);
     if ((item->number || strchr(word, '@')) && strncmp(word, base_name, strlen(base_name)) == 0)
         content_id(item->path, &text);
     if (id[0] && strcmp(id, word) == 0)
         return 3;
     short_name(item->path, name);
-    if (strcmp(name, word) == 0 || strcmp(path_base_name(item->path), word) == 0)
+    if (strcmp(name, word) == 0 || strcmp(path_base(item->path), word) == 0)
         return item->own ? 2 : 1;
     return 0;
 }
@@ -274,7 +269,7 @@ static void nearest_name(const char *word, char nearest[NAME_LENGTH])
             short_name(items[i].path, name);
             nearest_try(word, name, &best, &distance);
             if (!shelf_has_files((enum shelf)category))
-                nearest_try(word, path_base_name(items[i].path), &best, &distance);
+                nearest_try(word, path_base(items[i].path), &best, &distance);
             if (best)
                 snprintf(nearest, NAME_LENGTH, "%s", best);
         }
@@ -327,7 +322,7 @@ static char *world_file_in_folder(const char *folder)
  * name is 06-slots. */
 static bool is_in_category_folder(const char *word)
 {
-    const char *name = path_base_name(word);
+    const char *name = path_base(word);
     for (unsigned category = 0; category < SHELVES; category++) {
         size_t bytes = strlen(shelf_folders[category]);
         if (name > word + bytes && name[-1] == '/' &&
@@ -345,7 +340,7 @@ static char *set_not_found_error(const char *word, int reason, struct error *err
     char nearest[NAME_LENGTH] = "";
     bool is_name = !strpbrk(word, "/.");
     if (is_name || is_in_category_folder(word))
-        nearest_name(path_base_name(word), nearest);
+        nearest_name(path_base(word), nearest);
     if (nearest[0])
         error_set(error, ERROR_UNKNOWN_PLACE, 0, word, nearest);
     else if (is_name && reason == ENOENT)

@@ -90,18 +90,6 @@ void word_amount(struct text *to, enum language language, int64_t number, const 
     text_printf(to, "%s%s", language == LANGUAGE_EN || word == unit ? " " : "", word);
 }
 
-bool word_listed(const char *word, const char *list)
-{
-    size_t bytes = strlen(word);
-    while (*(list += strspn(list, ", "))) {
-        size_t length = strcspn(list, ", ");
-        if (length == bytes && memcmp(list, word, bytes) == 0)
-            return true;
-        list += length;
-    }
-    return false;
-}
-
 int hex_digit(char c)
 {
     return c >= '0' && c <= '9'   ? c - '0'
@@ -112,9 +100,5 @@ int hex_digit(char c)
 
 size_t pasted_space_bytes(const char *at)
 {
-    static const char *const pasted[] = {"\xC2\xA0", "\xE2\x80\xAF", "\xE3\x80\x80"};
-    for (size_t i = 0; i < sizeof pasted / sizeof pasted[0]; i++)
-        if (strncmp(at, pasted[i], strlen(pasted[i])) == 0)
-            return strlen(pasted[i]);
-    return 0;
+    return str_match_prefix(at, "\xC2\xA0|\xE2\x80\xAF|\xE3\x80\x80");
 }

@@ -5,6 +5,7 @@
 #define LAB_BASE_WORDS_WORDS_H
 
 #include "sim/engine/error.h"
+#include "sim/engine/str.h"
 
 extern const struct words WORDS_OF_STEP[]; /* by enum lesson_step */
 
@@ -23,9 +24,6 @@ void word_amount(struct text *to, enum language language, int64_t number, const 
 
 /* What a lesson's `price` names: disk, latency, machines, memory. */
 const char *word_price(enum language language, const char *name);
-
-/* Whether a list that is separated by spaces or commas contains exactly this word. */
-bool word_listed(const char *word, const char *list);
 
 /* Text that was pasted from a page or a chat has no-break spaces (U+00A0, U+202F) and wide ones
  * (U+3000).  Returns the size of the one at `at`, or 0. */

@@ -8,6 +8,7 @@
 #include "lab/course/experiment/lesson_names.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/reading.h"
+#include "sim/engine/str.h"
 
 static bool is_built_in_path(const char *path)
 {
@@ -78,16 +79,6 @@ static struct experiment *open_named_by_lesson(const struct lesson *lesson, cons
     return experiment;
 }
 
-static bool is_tradeoffs_option(const char *word)
-{
-    return strncmp(word, TRADEOFFS_OPTION, strlen(TRADEOFFS_OPTION)) == 0;
-}
-
-static bool is_question_option(const char *word)
-{
-    return strncmp(word, QUESTION_WORD, strlen(QUESTION_WORD)) == 0;
-}
-
 /* Returns the question that the lesson names, or else the first. For an unknown name, it reports
  * the error and returns EXPERIMENT_NONE. */
 static int find_lesson_question(const struct lesson *lesson, const struct experiment *experiment,
@@ -97,7 +88,7 @@ static int find_lesson_question(const struct lesson *lesson, const struct experi
     const char *options = text->front[FRONT_EXPLORE].words;
     for (char word[128]; options && text_list_next(&options, word, sizeof word);) {
         struct error error;
-        if (!is_question_option(word))
+        if (!str_after_prefix(word, QUESTION_WORD))
             continue;
         int index = questions_parse_name(experiment, word + strlen(QUESTION_WORD), &error);
         error.line = text->front[FRONT_EXPLORE].line;
@@ -114,7 +105,7 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
 {
     const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
     for (char word[128]; options && text_list_next(&options, word, sizeof word);) {
-        if (!is_tradeoffs_option(word))
+        if (!str_after_prefix(word, TRADEOFFS_OPTION))
             continue;
         const char *name = word + strlen(TRADEOFFS_OPTION);
         struct experiment *experiment = open_named_by_lesson(lesson, name, language, error_text);

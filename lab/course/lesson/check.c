@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/session/language/script_system.h"
+#include "sim/engine/hash.h"
 
 /* --- places ----------------------------------------------------------------------------------- */
 
@@ -66,9 +67,7 @@ static void spot_find(const struct spot *spot, uint32_t *line, uint32_t *column)
 
 static bool seen_before(struct check *check, const char *words)
 {
-    uint64_t digest = 14695981039346656037ull; /* FNV-1a */
-    for (const char *c = words; *c; c++)
-        digest = (digest ^ (unsigned char)*c) * 1099511628211ull;
+    const uint64_t digest = hash_string(words);
     for (uint32_t i = 0; i < check->failed && i < CHECK_SEEN; i++)
         if (check->seen[i] == digest)
             return true;

@@ -1,6 +1,7 @@
 /* Numbers in a text: as digits, as they are spoken in Korean, and as times. */
 #include "lab/course/lesson/check.h"
 #include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
 
 #include <string.h>
 #include <strings.h>
@@ -34,11 +35,9 @@ static bool names_lesson(const char *begin, const char *at)
 /* The bytes of 백, 천, 만, 억 or of a k that ends a word; 0 none. */
 static size_t scale_at(const char *at)
 {
-    static const char *const scales[] = {"백", "천", "만", "억"};
-    for (unsigned i = 0; i < sizeof scales / sizeof scales[0]; i++)
-        if (strncmp(at, scales[i], strlen(scales[i])) == 0)
-            return strlen(scales[i]);
-    return (at[0] == 'k' || at[0] == 'K' || at[0] == 'M') && !ascii_is_letter(at[1]) ? 1 : 0;
+    if (ascii_is_letter(at[0]))
+        return strchr("kKM", at[0]) && !ascii_is_letter(at[1]);
+    return str_match_prefix(at, "백|천|만|억");
 }
 
 /* The duration's unit that follows a number, in the language's spelling; "" none. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/session/language/language.h"
+#include "sim/engine/str.h"
 
 /* One command that is being read. */
 struct lesson_command {
@@ -113,11 +114,8 @@ static bool take(const struct lesson_command *c, unsigned i, struct text to, con
 /* `unit=orders` or `a="snapshot"`, not a sentence. */
 static bool is_option(const char *words)
 {
-    static const char *const names[] = {"unit=", "hides=", "at=", "parts=", "numbers=", "counter="};
-    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (strncmp(words, names[i], strlen(names[i])) == 0)
-            return true;
-    return words[0] >= 'a' && words[0] < 'a' + LESSON_CHOICES && words[1] == '=';
+    return str_match_prefix(words, "unit=|hides=|at=|parts=|numbers=|counter=") ||
+           (words[0] >= 'a' && words[0] < 'a' + LESSON_CHOICES && words[1] == '=');
 }
 
 static bool is_name(const char *words)

@@ -5,6 +5,7 @@
 
 #include "lab/modes/explore/explore.h"
 #include "lab/modes/explore/fixes/fixes.h"
+#include "sim/engine/str.h"
 
 int explore_find_argument_field(const struct script_fields *fields, const char *arg)
 {
@@ -12,15 +13,10 @@ int explore_find_argument_field(const struct script_fields *fields, const char *
     return equals ? script_fields_find(fields, arg, (size_t)(equals - arg)) : -1;
 }
 
-static bool is_question_argument(const char *arg)
-{
-    return strncmp(arg, QUESTION_WORD, strlen(QUESTION_WORD)) == 0;
-}
-
 bool explore_names_question(const char *const *args, int count)
 {
     for (int i = 0; i < count; i++)
-        if (is_question_argument(args[i]))
+        if (str_after_prefix(args[i], QUESTION_WORD))
             return true;
     return false;
 }
@@ -34,7 +30,7 @@ struct experiment *explore_apply_question_args(struct experiment *experiment,
     struct error error = {0};
     int remaining_count = 0;
     for (int i = 0; i < *count && !error.id; i++) {
-        int index = is_question_argument(args[i])
+        int index = str_after_prefix(args[i], QUESTION_WORD)
                         ? questions_parse_name(root, args[i] + strlen(QUESTION_WORD), &error)
                         : EXPERIMENT_NONE;
         if (index != EXPERIMENT_NONE)
@@ -45,7 +41,7 @@ struct experiment *explore_apply_question_args(struct experiment *experiment,
         int field = explore_find_argument_field(&fields, args[i]);
         if (field >= 0)
             script_field_parse(&fields.items[field], strchr(args[i], '=') + 1, language, &error);
-        else if (!is_question_argument(args[i]))
+        else if (!str_after_prefix(args[i], QUESTION_WORD))
             remaining[remaining_count++] = args[i];
     }
     *count = remaining_count;

@@ -11,6 +11,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/output/export/exporter_names.h"
 #include "lab/base/files/grow.h"
+#include "sim/engine/str.h"
 #include "sim/monitor/exporter.h"
 #include "sim/monitor/samples.h"
 #include "sim/route/route.h"
@@ -206,17 +207,11 @@ static void write_openmetrics_column(const struct openmetrics *metrics, FILE *fi
         }
 }
 
-static bool ends_with(const char *text, const char *suffix)
-{
-    size_t bytes = strlen(text), suffix_bytes = strlen(suffix);
-    return bytes > suffix_bytes && strcmp(text + bytes - suffix_bytes, suffix) == 0;
-}
-
 /* Writes the TYPE and HELP lines. OpenMetrics requires a counter's name to end with _total, so
  * other counters get the type "unknown". */
 static void write_openmetrics_header(FILE *file, const struct metric *definition, const char *name)
 {
-    bool is_total = ends_with(name, "_total"), is_histogram = metric_is_histogram(definition);
+    bool is_total = str_ends_with(name, "_total"), is_histogram = metric_is_histogram(definition);
     const char *type = is_histogram                         ? "histogram"
                        : is_total                           ? "counter"
                        : definition->type == METRIC_COUNTER ? "unknown"

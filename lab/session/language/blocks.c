@@ -18,7 +18,7 @@ size_t language_blank_bytes(const char *at)
     return at[0] == '\xE3' && at[1] == '\x80' && at[2] == '\x80' ? 3 : 0;
 }
 
-static const char *skip_blanks(const char *at)
+const char *language_skip_blanks(const char *at)
 {
     while (language_blank_bytes(at))
         at += language_blank_bytes(at);
@@ -27,13 +27,13 @@ static const char *skip_blanks(const char *at)
 
 static bool opens_block(const char *line)
 {
-    const char *at = skip_blanks(line);
+    const char *at = language_skip_blanks(line);
     if (strncmp(at, "route", 5) != 0 || !language_blank_bytes(at + 5))
         return false;
-    const char *name = skip_blanks(at + 5);
+    const char *name = language_skip_blanks(at + 5);
     for (at = name; !strchr("\n#\"", *at) && !language_blank_bytes(at);)
         at++;
-    return at > name && strchr("\n#", *skip_blanks(at)) != NULL;
+    return at > name && strchr("\n#", *language_skip_blanks(at)) != NULL;
 }
 
 size_t language_line_bytes(const char *script)
@@ -41,10 +41,10 @@ size_t language_line_bytes(const char *script)
     const char *end = script + strcspn(script, "\n");
     bool is_block = opens_block(script);
     for (const char *line = end; is_block && *line++ == '\n'; line += strcspn(line, "\n")) {
-        const char *first = skip_blanks(line);
+        const char *first = language_skip_blanks(line);
         if (strchr("\n#", *first))
             continue;
-        if (first - line <= skip_blanks(script) - script)
+        if (first - line <= language_skip_blanks(script) - script)
             break;
         end = line + strcspn(line, "\n");
     }

@@ -5,6 +5,7 @@
 
 #include "lab/session/language/language.h"
 #include "lab/tui/term/host.h"
+#include "sim/engine/str.h"
 
 const struct lab_command *lab_command_find(const char *name)
 {
@@ -58,9 +59,5 @@ bool lab_same_line(const char *a, const char *b)
 
 bool lab_is_quit_command(const char *line)
 {
-    static const char *const words[] = {"q", "quit", "exit", "끝"};
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (strcmp(line, words[i]) == 0)
-            return true;
-    return false;
+    return word_listed(line, "q quit exit 끝");
 }

@@ -30,6 +30,7 @@ void language_unfold(struct text *text, const char *word);
 /* The bytes of a blank, including those from a web page or a Korean keyboard; 0 for anything else.
  */
 size_t language_blank_bytes(const char *at);
+const char *language_skip_blanks(const char *at);
 /* Sets ERROR_LINE_TOO_LONG with the limits of a command; returns false. */
 bool language_too_long(struct error *error);
 

@@ -112,20 +112,13 @@ bool line_is_command(const char *text, const char *name)
     return script_parse_line(&line, text) && script_line_is_plain(&line, name);
 }
 
-static const char *after_blanks(const char *text)
-{
-    while (language_blank_bytes(text))
-        text += language_blank_bytes(text);
-    return text;
-}
-
 const char *line_text_after(const char *text, const char *name)
 {
     size_t bytes = strlen(name);
-    text = after_blanks(text);
+    text = language_skip_blanks(text);
     if (strncmp(text, name, bytes) != 0 || (text[bytes] && !language_blank_bytes(text + bytes)))
         return NULL;
-    return after_blanks(text + bytes);
+    return language_skip_blanks(text + bytes);
 }
 
 static bool line_contains_command(const struct command *line, const char *name,

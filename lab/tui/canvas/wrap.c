@@ -4,6 +4,7 @@
 
 #include "lab/tui/canvas/canvas.h"
 #include "lab/tui/canvas/grapheme.h"
+#include "sim/engine/str.h"
 
 int canvas_width(const char *text)
 {
@@ -73,16 +74,11 @@ static int width_until(const char *from, const char *end)
 /* "100 ms", "40 %": the unit stays on the line of its number, also with a Korean ending. */
 static bool is_unit(const char *words)
 {
-    static const char *const units[] = {"%",  "ns", "us", "ms",  "s",   "B",
-                                        "KB", "MB", "GB", "MiB", "GiB", "/s"};
     size_t bytes = strcspn(words, " \n.,:;?!)");
     for (size_t i = 0; i < bytes; i++)
         if ((words[i] & 0x80) != 0)
             bytes = i;
-    for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-        if (strlen(units[i]) == bytes && strncmp(units[i], words, bytes) == 0)
-            return true;
-    return false;
+    return span_listed(words, bytes, "% ns us ms s B KB MB GB MiB GiB /s");
 }
 
 const char *canvas_word_end(const char *word)

@@ -5,6 +5,7 @@
 
 #include "sim/engine/ascii.h"
 #include "sim/engine/minmax.h"
+#include "sim/engine/str.h"
 #include "sim/server/jvm/ergonomics.h"
 
 #define JVM_NOT_CREATED                                                                            \
@@ -40,18 +41,10 @@ static const char *jvm_after(const char *word, const char *prefix)
     return word + strlen(prefix);
 }
 
-/* A list has a space on each side of every name. */
-static bool jvm_list_has(const char *list, const char *name)
-{
-    char padded[APP_VALUE_BYTES + 2];
-    text_printf(&TEXT(padded), " %s ", name);
-    return strchr(name, ' ') == NULL && strstr(list, padded) != NULL;
-}
-
 static bool jvm_table_has(const char *const *lists, const char *name)
 {
     for (; *lists != NULL; lists++)
-        if (jvm_list_has(*lists, name))
+        if (word_listed(name, *lists))
             return true;
     return false;
 }
@@ -135,8 +128,8 @@ static bool jvm_read_number(struct jvm_options *options, const char *word, const
                             const char *value)
 {
     uint64_t number = 0;
-    options->sets_max_heap |= jvm_list_has(" MaxRAM MaxRAMPercentage ", name);
-    options->sets_initial_heap |= jvm_list_has(" InitialHeapSize InitialRAMPercentage ", name);
+    options->sets_max_heap |= word_listed(name, " MaxRAM MaxRAMPercentage ");
+    options->sets_initial_heap |= word_listed(name, " InitialHeapSize InitialRAMPercentage ");
     if (strcmp(name, "MaxRAM") == 0)
         return jvm_parse_size(value, &options->ram_bytes);
     if (strcmp(name, "InitialHeapSize") == 0)
@@ -227,15 +220,15 @@ static bool jvm_read_other(struct jvm_options *options, const char *word)
     char name[APP_VALUE_BYTES];
     text_add_bytes(&TEXT_CLEARED(name), word, strcspn(word, ":="));
 
-    if (word[0] == '@' || jvm_list_has(unsupported, name) ||
-        jvm_list_has(" --add-opens --add-exports --add-modules ", word))
+    if (word[0] == '@' || word_listed(name, unsupported) ||
+        word_listed(word, " --add-opens --add-exports --add-modules "))
         return app_config_refuse(options->config, word);
     if (word[0] != '-')
         return app_config_fail(options->config, APP_PROBLEM_JVM,
                                "Error: Could not find or load main class %s\n"
                                "Caused by: java.lang.ClassNotFoundException: %s",
                                word, word);
-    if (!jvm_list_has(harmless, name))
+    if (!word_listed(name, harmless))
         return jvm_reject(options, "Unrecognized option: {0}", word);
     jvm_ignore(options, word);
     return true;

@@ -74,13 +74,8 @@ void datum_append(const struct console *console, struct text *text, const struct
  * too many. */
 static const char *digits_read(const char *string, uint64_t *number)
 {
-    size_t count = strspn(string, "0123456789");
     *number = 0;
-    if (count == 0 || count > 18)
-        return NULL;
-    for (size_t i = 0; i < count; i++)
-        *number = *number * 10 + (uint64_t)(string[i] - '0');
-    return string + count;
+    return strspn(string, "0123456789") > 18 ? NULL : str_read_number(string, UINT64_MAX, number);
 }
 
 /* Parses an interval such as `5 seconds`, `1min` or `00:01:30`. */
@@ -104,7 +99,7 @@ static bool parse_interval(const char *string, uint64_t *ns)
     string += strspn(string, " ");
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
         for (const char *names = units[i].names; text_list_next(&names, name, sizeof name);)
-            if (console_equals_nocase(name, strlen(name), *string != 0 ? string : "s"))
+            if (str_span_is_nocase(name, strlen(name), *string != 0 ? string : "s"))
                 return !__builtin_mul_overflow(count, units[i].ns, ns) && *ns <= INT64_MAX;
     return false;
 }
@@ -123,9 +118,9 @@ bool datum_convert(struct datum *datum, enum datum_type type)
         if (!parse_interval(string, &number))
             return false;
     } else if (type == DATUM_BOOLEAN) {
-        number = console_equals_nocase("true", 4, string) || console_equals_nocase("t", 1, string);
-        if (number == 0 && !console_equals_nocase("false", 5, string) &&
-            !console_equals_nocase("f", 1, string))
+        number = str_span_is_nocase("true", 4, string) || str_span_is_nocase("t", 1, string);
+        if (number == 0 && !str_span_is_nocase("false", 5, string) &&
+            !str_span_is_nocase("f", 1, string))
             return false;
     } else if ((string = digits_read(string, &number)) == NULL || *string != 0) {
         return false;

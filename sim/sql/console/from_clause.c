@@ -76,7 +76,7 @@ const struct view *console_find_view(const struct console *console, const char *
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         for (const struct view *view = lists[i]; view->name != NULL; view++)
             if (console_has_dialect(console, view->dialects) &&
-                console_equals_nocase(name, strlen(name), view->name))
+                str_span_is_nocase(name, strlen(name), view->name))
                 return view;
     return NULL;
 }

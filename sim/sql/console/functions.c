@@ -303,7 +303,7 @@ const struct function *console_find_function(const struct console *console, cons
         {"pg_wal_lsn_diff", ON_POSTGRES, 2, 2, false, call_wal_lsn_diff}};
     for (size_t i = 0; i < sizeof functions / sizeof functions[0]; i++)
         if (console_has_dialect(console, functions[i].dialects) &&
-            console_equals_nocase(name, strlen(name), functions[i].name))
+            str_span_is_nocase(name, strlen(name), functions[i].name))
             return &functions[i];
     return NULL;
 }

@@ -6,6 +6,7 @@
 #define SIM_SQL_CONSOLE_INTERNAL_H
 
 #include "sim/engine/world.h"
+#include "sim/engine/str.h"
 
 #define CONSOLE_NAME_BYTES       64u
 #define CONSOLE_TEXT_BYTES       256u
@@ -62,14 +63,11 @@ void console_print_note(struct console *console, const char *error, const char *
 /* Reports a successful change. `tag` is the command tag that psql prints. */
 bool console_report_success(struct console *console, const char *tag);
 
-/* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
-bool console_equals_nocase(const char *a, size_t bytes, const char *b);
 size_t console_width(const char *text, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
 void token_text(const struct token *token, char *to, size_t capacity);
 void console_next(struct console *console);
 bool console_is(const struct console *console, const char *word);
-bool console_is_listed(const char *name, const char *list); /* `list` is separated by spaces. */
 bool console_is_one_of(const struct console *console, const char *words);
 /* Consumes all of the words, or none. */
 bool console_accept(struct console *console, const char *words);

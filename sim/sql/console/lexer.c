@@ -10,14 +10,6 @@ static bool is_letter(char c)
     return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || c == '_' || (unsigned char)c >= 0x80;
 }
 
-bool console_equals_nocase(const char *a, size_t bytes, const char *b)
-{
-    for (size_t i = 0; i < bytes; i++)
-        if (b[i] == 0 || ascii_lower(a[i]) != ascii_lower(b[i]))
-            return false;
-    return b[bytes] == 0;
-}
-
 /* Returns the length up to and including the closing quote, or 0 if there is none. A doubled
  * quote is an escaped quote. */
 static size_t quoted_bytes(const char *at)
@@ -71,16 +63,7 @@ void console_next(struct console *console)
 
 bool console_is(const struct console *console, const char *word)
 {
-    return console_equals_nocase(console->token.at, console->token.bytes, word);
-}
-
-bool console_is_listed(const char *name, const char *list)
-{
-    char word[CONSOLE_NAME_BYTES];
-    while (text_list_next(&list, word, sizeof word))
-        if (text_same_key(word, name))
-            return true;
-    return false;
+    return str_span_is_nocase(console->token.at, console->token.bytes, word);
 }
 
 bool console_is_one_of(const struct console *console, const char *words)

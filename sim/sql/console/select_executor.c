@@ -34,11 +34,11 @@ static bool resolve_column(struct query *query, struct node *node)
     token_text(&node->token, name, sizeof name);
     const struct view_column *column = query->view != NULL ? query->view->columns : NULL;
     for (; column != NULL && column->name != NULL; column++)
-        if (console_equals_nocase(name, strlen(name), column->name)) {
+        if (str_span_is_nocase(name, strlen(name), column->name)) {
             node->number = column->field;
             return true;
         }
-    if (query->view != NULL && console_is_listed(name, unsupported_columns))
+    if (query->view != NULL && key_listed(name, unsupported_columns))
         return console_fail_unsupported(query->console, ERROR_SQL_NOT_SIMULATED, name);
     return console_fail(query->console, node->token.at, "column \"{0}\" does not exist",
                         "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);

@@ -100,14 +100,14 @@ static uint8_t parse_function_call(struct query *query, const char *name, const 
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
     for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
-        if (console_equals_nocase(name, strlen(name), aggregates[i]))
+        if (str_span_is_nocase(name, strlen(name), aggregates[i]))
             return parse_aggregate_call(query, (enum node_type)(NODE_COUNT + i));
     if (console->mysql && text_same_key(name, "timestampdiff") &&
         !console_accept(console, "SECOND ,"))
         return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
                                         "TIMESTAMPDIFF(UNIT <> SECOND)");
     const struct function *function = console_find_function(console, name);
-    if (function == NULL && console_is_listed(name, unsupported_functions))
+    if (function == NULL && key_listed(name, unsupported_functions))
         return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
     while (!console->failed && !console_is(console, ")") &&
            (count == 0 || console_expect(console, ",")))
@@ -314,7 +314,7 @@ static uint8_t parse_sort_key(struct query *query)
     for (unsigned i = 0; i < query->columns.count; i++)
         if (position.number == i + 1 ||
             (key->type == NODE_COLUMN &&
-             console_equals_nocase(name, strlen(name), query->columns.items[i].name))) {
+             str_span_is_nocase(name, strlen(name), query->columns.items[i].name))) {
             query->node_count--;
             return query->columns.items[i].node;
         }

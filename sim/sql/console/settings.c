@@ -102,8 +102,8 @@ static int require_setting(struct console *console, const char *name)
     if (index >= (int)restart_first_row(component_kind(console->world, console->id)) ||
         (!console->mysql && text_same_key(name, "read_only")))
         index = -1;
-    if (index < 0 && (console_is_listed(name, unsupported_settings) ||
-                      find_fixed_setting(console, name) != FIXED))
+    if (index < 0 &&
+        (key_listed(name, unsupported_settings) || find_fixed_setting(console, name) != FIXED))
         console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
     else if (index < 0)
         console_fail(console, NULL, "unrecognized configuration parameter \"{0}\"",
@@ -132,7 +132,7 @@ static const char *setting_name(const struct console *console, uint64_t row)
                    ? fixed[row - 1 - kind->parameter_count].name
                    : NULL;
     if (row > restart_first_row(kind) ||
-        console_is_listed(kind->parameters[row - 1].name, lab_only_settings) ||
+        key_listed(kind->parameters[row - 1].name, lab_only_settings) ||
         (console->mariadb && strcmp(kind->parameters[row - 1].name, WRITER_THREADS) == 0))
         return NULL;
     for (const struct old_name *old = kind->old_names; console->mariadb && old->name != NULL; old++)
@@ -215,9 +215,9 @@ static bool parse_setting_value(struct console *console, unsigned index, const c
     if (!console->mysql && strcmp(row->name, ISOLATION) == 0 && strchr(lower, ' ') != NULL)
         *strchr(lower, ' ') = '-';
     if (row->unit == UNIT_BOOLEAN)
-        text = console_is_listed(text, "1 on true")     ? "yes"
-               : console_is_listed(text, "0 off false") ? "no"
-                                                        : lower;
+        text = key_listed(text, "1 on true")     ? "yes"
+               : key_listed(text, "0 off false") ? "no"
+                                                 : lower;
     if (parameter_parse(console->world, row, row->unit == UNIT_CHOICE ? lower : text, value,
                         &error)) {
         memcpy(values, values_of(console, true), kind->parameter_count * sizeof values[0]);
@@ -369,7 +369,7 @@ void console_reload(struct console *console)
                                             string_at(console->world, (ref)running)) == 0
                                    : file == running)
             continue;
-        if (!row->running || console_is_listed(row->name, restart_only_settings)) {
+        if (!row->running || key_listed(row->name, restart_only_settings)) {
             log_reload_note(console, row->name,
                             "parameter \"{0}\" cannot be changed without restarting the server");
             continue;

@@ -5,17 +5,11 @@
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
-
-static bool mysql_word_is(const char *word, const char *list)
-{
-    char lower[16];
-    text_add_lower(&TEXT_CLEARED(lower), word);
-    return word_listed(lower, list);
-}
+#include "sim/engine/str.h"
 
 bool word_starts_sql(const char *word)
 {
-    return mysql_word_is(word, "show select use kill desc describe explain");
+    return key_listed(word, "show select use kill desc describe explain");
 }
 
 static void mysql_send(struct job *job, uint32_t id, const char *statement)
@@ -50,7 +44,7 @@ static bool mysql_run_client_command(struct job *job, const char *line)
     const bool is_first_line = !shell->mysql.statement[0];
 
     /* The real client would add `exit` to an unfinished statement, which traps a beginner. */
-    if (mysql_word_is(name, "exit quit \\q")) {
+    if (key_listed(name, "exit quit \\q")) {
         shell_interrupt(shell);
         job_print(job, "Bye", NULL, NULL);
         shell->failed = false;
@@ -58,7 +52,7 @@ static bool mysql_run_client_command(struct job *job, const char *line)
         if (*line)
             shell->mysql.statement[0] = 0;
         job_print(job, "", NULL, NULL);
-    } else if (is_first_line && !word_starts_sql(name) && !mysql_word_is(name, "set start stop") &&
+    } else if (is_first_line && !word_starts_sql(name) && !key_listed(name, "set start stop") &&
                (shell_has_program(name) || basic_is_known(name))) {
         job_reject(job, "`{0}` is a shell command, but this is the mysql prompt. Type `exit` first",
                    "`{0}` 명령은 셸 명령인데 지금은 mysql 안입니다. 먼저 `exit`를 입력하세요", name,

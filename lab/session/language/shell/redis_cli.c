@@ -202,10 +202,7 @@ static bool split_redis_line(struct job *job, const char *line)
 
 static bool needs_lasting_connection(const char *name)
 {
-    char lower[16];
-    text_add_lower(&TEXT_CLEARED(lower), name);
-    return word_listed(lower,
-                       "multi watch subscribe psubscribe ssubscribe monitor readonly asking");
+    return key_listed(name, "multi watch subscribe psubscribe ssubscribe monitor readonly asking");
 }
 
 /* redis-cli answers HELP itself. A group without that subcommand shows its own help. */

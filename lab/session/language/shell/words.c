@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "sim/engine/str.h"
 #include "sim/net/tcp/tcp.h"
 
 /* --- Splitting -------------------------------------------------------------------------------- */
@@ -69,11 +70,8 @@ static const char *read_shell_word(struct text *word, const char *at, const char
  * output stream. */
 static size_t ignored_bytes(const char *at)
 {
-    static const char *const redirections[] = {"2>&1", "2>/dev/null", "2> /dev/null"};
-    for (size_t i = 0; i < sizeof redirections / sizeof *redirections; i++)
-        if (strncmp(at, redirections[i], strlen(redirections[i])) == 0)
-            return strlen(redirections[i]);
-    return shell_blank_bytes(at);
+    const size_t bytes = str_match_prefix(at, "2>&1|2>/dev/null|2> /dev/null");
+    return bytes ? bytes : shell_blank_bytes(at);
 }
 
 const char *shell_split_at(struct command *words, const char *line, const char *operators)

@@ -15,12 +15,6 @@
 
 #define DEPTH_MAX 40U
 
-const char *path_base(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
-}
-
 char *path_join(const char *folder, const char *path)
 {
     char *joined = xmalloc(strlen(folder) + strlen(path) + 2), *end = stpcpy(joined, folder);

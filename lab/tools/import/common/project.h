@@ -5,6 +5,7 @@
 
 #include "lab/tools/import/common/gitignore.h"
 #include "lab/tools/import/common/kinds.h"
+#include "sim/engine/str.h"
 
 #define PROJECT_FILES_MAX      50000U
 #define PROJECT_FILE_BYTES_MAX (1U << 20)   /* A larger file is skipped. */
@@ -34,7 +35,6 @@ bool project_has(const struct project *project, const char *path);
 /* Returns the text of one of its files, which the caller frees, or NULL. */
 char *project_read(const char *path);
 
-const char *path_base(const char *path);
 /* Joins a folder and a relative path, and resolves `.` and `..`.  The caller frees the result. */
 char *path_join(const char *folder, const char *path);
 /* Returns true if the path leads to `root` or below it, after all symbolic links are resolved. */

@@ -10,11 +10,8 @@
 /* Returns whether a server option takes no value. */
 static bool is_valueless_server_option(const char *word)
 {
-    static const char *const prefixes[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
-        if (strncmp(word, prefixes[i], strlen(prefixes[i])) == 0)
-            return true;
-    return word_listed(word, "allow-0rtt agent-check check-ssl non-stick ssl ssl-reuse stick tfo "
+    return str_match_prefix(word, "no-|force-|send-proxy|check-send-proxy") ||
+           word_listed(word, "allow-0rtt agent-check check-ssl non-stick ssl ssl-reuse stick tfo "
                              "enabled tls-tickets check-via-socks4");
 }
 

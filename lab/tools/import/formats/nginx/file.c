@@ -56,7 +56,7 @@ static bool include_imported_files(struct nginx_conf *conf, const char *pattern)
         return true;
 
     /* Projects rarely copy the files of nginx's package, where only this line matters. */
-    if (nginx_list_has("proxy_params /etc/nginx/proxy_params", pattern)) {
+    if (word_listed(pattern, "proxy_params /etc/nginx/proxy_params")) {
         nginx_file_parse(file, pattern, "proxy_set_header Host $http_host;");
         return true;
     }

@@ -26,10 +26,10 @@ static bool nginx_regex_translate(const char *at, struct text *posix)
             if (!strchr(".-/+*?()[]|^$\\", *++at))
                 return false;
             text_printf(posix, "%s%c", strchr("-/", *at) ? "" : "\\", *at);
-        } else if (!is_in_set && nginx_after_prefix(at, "(?:")) {
+        } else if (!is_in_set && str_after_prefix(at, "(?:")) {
             text_add_char(posix, '(');
             at += 2;
-        } else if (!is_in_set && (*at == '{' || nginx_after_prefix(at, "(?"))) {
+        } else if (!is_in_set && (*at == '{' || str_after_prefix(at, "(?"))) {
             return false;
         } else {
             is_in_set = *at == '[' || (is_in_set && *at != ']');
@@ -45,7 +45,7 @@ static bool nginx_regex_compile(const struct nginx_directive *location, regex_t 
     const char *pattern;
     int flags = REG_EXTENDED | REG_NOSUB;
     nginx_parse_location(location, &pattern);
-    if (nginx_after_prefix(nginx_directive_word(location, 1), "~*"))
+    if (str_after_prefix(nginx_directive_word(location, 1), "~*"))
         flags |= REG_ICASE;
     if (location->count == 2) /* The modifier and the pattern are one word. */
         pattern += 1 + ((flags & REG_ICASE) != 0);

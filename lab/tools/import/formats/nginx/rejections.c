@@ -24,7 +24,7 @@ static bool pass_ends_tls(const struct nginx_conf *conf, const struct nginx_dire
     const struct nginx_directive *server = pass, *listen = NULL;
     while (server && !nginx_directive_is(server, "server"))
         server = server->parent;
-    if (!server || !nginx_after_prefix(nginx_directive_word(pass, 1), "http://"))
+    if (!server || !str_after_prefix(nginx_directive_word(pass, 1), "http://"))
         return false;
 
     while ((listen = nginx_conf_next(conf, server, listen, "listen")))
@@ -44,7 +44,7 @@ static void rejection_check_scheme(struct nginx_rejection *rejection, const stru
     nginx_conf_forward(conf, rejection->pass, &request, &sent);
 
     const bool has_proto = nginx_same_name(sent.proto.value, "https");
-    if (!nginx_after_prefix(sent.origin.value, "https://") ||
+    if (!str_after_prefix(sent.origin.value, "https://") ||
         (has_proto && app->reads_forwarded_proto))
         return;
 

@@ -77,11 +77,11 @@ static void skip_in_upstream(const struct nginx_site *site, const struct nginx_d
         const char *name = directive->words[0];
         if (nginx_directive_policy(directive))
             continue;
-        if (nginx_list_has("hash random", name))
+        if (word_listed(name, "hash random"))
             nginx_skip_directive(site, directive, name, "round robin is used instead",
                                  "대신 라운드 로빈을 사용합니다");
-        else if (!nginx_list_has("server keepalive keepalive_timeout keepalive_requests include",
-                                 name))
+        else if (!word_listed(name,
+                              "server keepalive keepalive_timeout keepalive_requests include"))
             skip_unsimulated_directive(site, directive, name);
     }
 }
@@ -239,10 +239,10 @@ static bool may_change_result(const struct nginx_conf *conf,
         block = block->parent;
 
     return block &&
-           nginx_list_has("rewrite return deny auth_basic auth_request internal limit_except "
-                          "try_files proxy_cache proxy_method proxy_intercept_errors "
-                          "proxy_pass_request_headers proxy_next_upstream_timeout",
-                          directive->words[0]) &&
+           word_listed(directive->words[0],
+                       "rewrite return deny auth_basic auth_request internal limit_except "
+                       "try_files proxy_cache proxy_method proxy_intercept_errors "
+                       "proxy_pass_request_headers proxy_next_upstream_timeout") &&
            block_has_pass(conf, block);
 }
 
@@ -278,9 +278,9 @@ static void skip_unless_imported(const struct nginx_site *site,
             nginx_skip_value(site, directive, value);
         return;
     }
-    if (nginx_list_has(
-            "connect_timeout read_timeout timeout keepalive_timeout worker_shutdown_timeout",
-            name)) {
+    if (word_listed(
+            name,
+            "connect_timeout read_timeout timeout keepalive_timeout worker_shutdown_timeout")) {
         if (!nginx_parse_time(value, NGINX_ANY_UNITS, &number))
             nginx_skip_value(site, directive, value);
         return;
@@ -292,11 +292,10 @@ static void skip_unless_imported(const struct nginx_site *site,
         skip_decisive_directive(site, directive);
         return;
     }
-    if (!nginx_list_has("next_upstream http_version keep_conn buffering include listen set "
-                        "server_name upstream "
-                        "limit_req limit_req_zone limit_req_status limit_conn limit_conn_zone "
-                        "limit_conn_status",
-                        name))
+    if (!word_listed(name, "next_upstream http_version keep_conn buffering include listen set "
+                           "server_name upstream "
+                           "limit_req limit_req_zone limit_req_status limit_conn limit_conn_zone "
+                           "limit_conn_status"))
         skip_unsimulated_directive(site, directive, directive->words[0]);
 }
 
@@ -313,7 +312,7 @@ static void read_nginx_block(struct nginx_site *site, const struct nginx_directi
         if (strcmp(without_module_prefix(directive), "pass") == 0)
             read_pass_directive(site, directive);
         else if (directive->is_block &&
-                 nginx_list_has("http stream events server location if", directive->words[0]))
+                 word_listed(directive->words[0], "http stream events server location if"))
             read_nginx_block(site, directive);
         else
             skip_unless_imported(site, directive);

@@ -15,6 +15,7 @@
 #include "lab/tools/import/formats/redis/conf.h"
 #include "sim/engine/command_append.h"
 #include "sim/engine/minmax.h"
+#include "sim/engine/str.h"
 
 /* Returns whether the base name of the path is one of `names`. */
 static bool is_program(const char *word, const char *const *names)
@@ -146,13 +147,8 @@ void settings_parse_flags(struct settings *settings, const struct flag *flags, u
 /* Skips what may precede the program in a shell, a script or a systemd unit. */
 static const char *skip_command_prefix(const char *line)
 {
-    static const char *const prefixes[] = {" ",     "\t",     "$",         "exec ",
-                                           "sudo ", "nohup ", "ExecStart="};
-    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
-        if (strncmp(line, prefixes[i], strlen(prefixes[i])) == 0) {
-            line += strlen(prefixes[i]);
-            i = (size_t)-1; /* Restart with the first prefix. */
-        }
+    for (size_t bytes; (bytes = str_match_prefix(line, " |\t|$|exec |sudo |nohup |ExecStart="));)
+        line += bytes;
     return line;
 }
 

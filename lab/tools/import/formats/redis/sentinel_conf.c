@@ -10,6 +10,7 @@
 #include "lab/tools/import/formats/redis/conf.h"
 #include "lab/tools/import/formats/redis/settings.h"
 #include "sim/engine/need.h"
+#include "sim/engine/str.h"
 
 #define MAX_SENTINEL_MASTERS 16u
 #define MAX_INSTANCES_PER_MASTER                                                                   \
@@ -131,14 +132,10 @@ static bool number_read(struct masters *masters, const struct command *line, uin
 /* Returns whether the world uses this name for other components. */
 static bool is_reserved(const char *name)
 {
-    static const char *const stems[] = {"redis", "sentinel", "s", "app", "orders"};
     size_t bytes = strlen(name);
     while (bytes > 0 && strchr("0123456789-", name[bytes - 1]))
         bytes--;
-    for (size_t i = 0; i < sizeof stems / sizeof stems[0]; i++)
-        if (strlen(stems[i]) == bytes && memcmp(stems[i], name, bytes) == 0)
-            return true;
-    return strstr(name, "-replica") != NULL;
+    return span_listed(name, bytes, "redis sentinel s app orders") || strstr(name, "-replica");
 }
 
 static struct master *find_master(struct masters *masters, const char *name)

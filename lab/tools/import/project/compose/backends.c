@@ -9,6 +9,7 @@
 #include "lab/tools/import/project/spring/clients.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
 
 struct backend {
     const char *schemes; /* A URL starts with one of these words, after `jdbc:` or `r2dbc:`. */
@@ -217,10 +218,8 @@ static bool uses_kind(const struct compose *compose, const struct compose_servic
 
 static bool ends_with(const char *key, const char *suffixes)
 {
-    char suffix[32];
-    while (text_list_next(&suffixes, suffix, sizeof suffix))
-        if (strlen(key) >= strlen(suffix) &&
-            strcmp(key + strlen(key) - strlen(suffix), suffix) == 0)
+    for (char suffix[32]; text_list_next(&suffixes, suffix, sizeof suffix);)
+        if (str_ends_with(key, suffix))
             return true;
     return false;
 }

@@ -16,6 +16,7 @@
 #include "lab/tools/import/project/spring/applications.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "lab/tools/import/common/project.h"
+#include "sim/engine/str.h"
 
 static const struct {
     const char *words[LANGUAGES];
@@ -98,11 +99,6 @@ static const char *text_at_key(const struct compose *compose, const struct compo
 
 /* --- Host names ------------------------------------------------------------------------------- */
 
-static bool host_name_matches(const char *name, const char *host, size_t bytes)
-{
-    return strncasecmp(name, host, bytes) == 0 && name[bytes] == 0;
-}
-
 int compose_find(const struct compose *compose, const char *host, size_t bytes)
 {
     const char *dot = memchr(host, '.', bytes);
@@ -111,11 +107,11 @@ int compose_find(const struct compose *compose, const char *host, size_t bytes)
     if (bytes == 0)
         return -1;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (host_name_matches(compose->services[i].name, host, bytes))
+        if (str_span_is_nocase(host, bytes, compose->services[i].name))
             return (int)i;
     for (uint32_t i = 0; i < compose->service_count; i++)
         for (uint32_t j = 0; j < compose->services[i].host_count; j++)
-            if (host_name_matches(compose->services[i].hosts[j], host, bytes))
+            if (str_span_is_nocase(host, bytes, compose->services[i].hosts[j]))
                 return (int)i;
     return -1;
 }

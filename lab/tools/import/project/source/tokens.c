@@ -8,13 +8,9 @@
 #include "lab/tools/import/common/plan.h"
 #include "sim/engine/hash.h"
 #include "sim/engine/ascii.h"
+#include "sim/engine/str.h"
 
 #define TEMPLATE_DEPTH_MAX 16U
-
-static bool starts(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
 
 static bool is_name_byte(char byte)
 {
@@ -25,16 +21,16 @@ static bool is_name_byte(char byte)
  * Kotlin's comments nest. */
 static const char *comment_end(const char *at, bool is_kotlin)
 {
-    if (starts(at, "//"))
+    if (str_after_prefix(at, "//"))
         return at + strcspn(at, "\n");
-    if (!starts(at, "/*"))
+    if (!str_after_prefix(at, "/*"))
         return at;
     at += 2;
     for (unsigned depth = 1; *at && depth > 0; at++) {
-        if (starts(at, "*/")) {
+        if (str_after_prefix(at, "*/")) {
             depth--;
             at++;
-        } else if (is_kotlin && starts(at, "/*")) {
+        } else if (is_kotlin && str_after_prefix(at, "/*")) {
             depth++;
             at++;
         }
@@ -47,7 +43,7 @@ static const char *comment_end(const char *at, bool is_kotlin)
 static const char *string_end(const char *at, bool is_kotlin, unsigned depth)
 {
     const char quote = *at;
-    bool is_block = starts(at, "\"\"\""), is_raw = is_block && is_kotlin;
+    bool is_block = (str_after_prefix(at, "\"\"\"") != NULL), is_raw = is_block && is_kotlin;
     unsigned braces = 0;
     for (at += is_block ? 3 : 1; *at;) {
         if (braces > 0 && comment_end(at, true) != at) {
@@ -57,10 +53,11 @@ static const char *string_end(const char *at, bool is_kotlin, unsigned depth)
         } else if (braces > 0) {
             braces = braces + (*at == '{') - (*at == '}');
             at++;
-        } else if (is_kotlin && quote == '"' && starts(at, "${")) {
+        } else if (is_kotlin && quote == '"' && str_after_prefix(at, "${")) {
             braces = 1;
             at += 2;
-        } else if (is_block ? starts(at, "\"\"\"") : *at == quote || *at == '\n') {
+        } else if (is_block ? (str_after_prefix(at, "\"\"\"") != NULL)
+                            : *at == quote || *at == '\n') {
             return at + (is_raw ? strspn(at, "\"") : is_block ? 3 : 1);
         } else {
             at += *at == '\\' && at[1] && !is_raw ? 2 : 1;
@@ -80,7 +77,7 @@ static size_t token_scan(struct source_file *file, size_t offset)
 {
     const char *at = file->text + offset;
     size_t bytes = (size_t)(comment_end(at, file->is_kotlin) - at);
-    if (starts(at, "import ")) {
+    if (str_after_prefix(at, "import ")) {
         for (bytes = 7; is_name_byte(at[bytes]) || (at[bytes] && strchr(" .*", at[bytes]));)
             bytes++;
     }
@@ -97,7 +94,9 @@ static size_t token_scan(struct source_file *file, size_t offset)
         while (is_name_byte(at[bytes]))
             bytes++;
     }
-    return bytes > 0 ? bytes : starts(at, "->") || starts(at, "::") ? 2 : 1;
+    return bytes > 0                                                            ? bytes
+           : (str_after_prefix(at, "->") != NULL) || str_after_prefix(at, "::") ? 2
+                                                                                : 1;
 }
 
 static struct code_token *token_add(struct source_file *file, const char *at)
