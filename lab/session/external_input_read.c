@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/grow.h"
 #include "sim/engine/need.h"
 #include "sim/net/redis_string.h"
 
@@ -65,10 +66,8 @@ static int upper_hex_value(char c)
 
 static void append_byte(struct heard_request *request, char byte)
 {
-    if (request->used == request->capacity) {
-        request->capacity = request->capacity ? request->capacity * 2 : 256;
-        request->bytes = xrealloc(request->bytes, request->capacity);
-    }
+    request->bytes =
+        array_grow(request->bytes, request->used, &request->capacity, sizeof *request->bytes);
     request->bytes[request->used++] = byte;
 }
 

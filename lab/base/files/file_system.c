@@ -9,6 +9,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/built_in.h"
+#include "lab/base/files/grow.h"
 
 /* Returns the rest of the file's path after `path`, which is "" for the file itself and begins
  * with a slash for a folder that contains it. Returns NULL for any other path. */
@@ -76,13 +77,9 @@ struct name_list {
 
 static void append_name(struct name_list *list, const char *name, size_t length)
 {
-    if (list->count == list->capacity) {
-        list->capacity = list->capacity ? 2 * list->capacity : 32;
-        list->names = xrealloc(list->names, list->capacity * sizeof(char *));
-    }
-    list->names[list->count] = strndup(name, length);
-    if (!list->names[list->count++])
-        abort();
+    list->names =
+        (char **)array_grow((void *)list->names, list->count, &list->capacity, sizeof(char *));
+    list->names[list->count++] = xstrndup(name, length);
 }
 
 /* The table is sorted, so the files of one subfolder follow each other. */

@@ -236,11 +236,9 @@ static struct content *list_folders(const struct folders *folders, enum shelf ca
     *count = 0;
     for (unsigned i = 0; i < folders->count; i++) {
         uint32_t found = 0;
-        struct content *folder_items = content_paths_in(folders->path[i], category, &found);
-        struct content *resized = realloc(all, (*count + found + 1) * sizeof *all);
-        if (!resized || !folder_items)
-            abort();
-        all = resized;
+        struct content *folder_items =
+            or_abort(content_paths_in(folders->path[i], category, &found));
+        all = xrealloc(all, (*count + found + 1) * sizeof *all);
         for (uint32_t k = 0; k < found; k++) {
             if (((i > 0 || category == SHELF_BRIEFS) &&
                  !is_content_item(folder_items[k].path, category)) ||

@@ -1,5 +1,6 @@
 /* The front matter of a lesson: its keys between two lines of ---. */
 #include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
 #include "lab/course/lesson/reading.h"
 
 #include <stdlib.h>
@@ -53,8 +54,8 @@ static bool line_read(struct reading *reading, const char *line, size_t bytes, u
     while (end > value && (end[-1] == ' ' || end[-1] == '\t'))
         end--;
     to->line = number;
-    to->words = strndup(value, (size_t)(end - value));
-    return to->words || reading_fail(reading, number, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    to->words = xstrndup(value, (size_t)(end - value));
+    return true;
 }
 
 /* Without a title and a question a lesson cannot be shown; the other keys are asked for by `outage

@@ -74,18 +74,11 @@ struct block *reading_block(struct reading *reading, enum lesson_step step, enum
                             const char *words, uint32_t line)
 {
     struct lesson_text *to = reading->to;
-    struct block *more =
-        realloc(to->blocks[step], (to->block_count[step] + 1) * sizeof *to->blocks[step]);
-    char *copy = strdup(words);
-    if (more)
-        to->blocks[step] = more;
-    if (!more || !copy) {
-        free(copy);
-        reading_fail(reading, line, 1, ERROR_WORLD_MEMORY, NULL, NULL);
-        return NULL;
-    }
-    struct block *block = &more[to->block_count[step]++];
-    *block = (struct block){.kind = kind, .line = line, .part = reading->part, .words = copy};
+    to->blocks[step] =
+        xrealloc(to->blocks[step], (to->block_count[step] + 1) * sizeof(struct block));
+    struct block *block = &to->blocks[step][to->block_count[step]++];
+    *block =
+        (struct block){.kind = kind, .line = line, .part = reading->part, .words = xstrdup(words)};
     return block;
 }
 
@@ -188,13 +181,11 @@ static bool text_read(struct lesson *lesson, const char *folder, enum language w
     char path[4096];
     struct lesson_text *to = &lesson->text[which];
     snprintf(path, sizeof path, "%s/%s.md", folder, tr(which, "en", "ko"));
-    to->path = strdup(path);
+    to->path = xstrdup(path);
     for (unsigned step = 0; step < STEP_COUNT; step++)
         to->part_count[step] = 1;
     struct reading reading = {
         .path = path, .language = language, .lesson = lesson, .to = to, .why = why};
-    if (!to->path)
-        return reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     char *source = to->source = file_read(&reading);
     if (!source)
         return false;
@@ -211,12 +202,10 @@ static bool text_read(struct lesson *lesson, const char *folder, enum language w
 bool reading_text(struct reading *reading, const char *source)
 {
     struct lesson_text *to = reading->to;
-    to->path = strdup(reading->path);
-    reading->source = to->source = strdup(source);
+    to->path = xstrdup(reading->path);
+    reading->source = to->source = xstrdup(source);
     for (unsigned step = 0; step < STEP_COUNT; step++)
         to->part_count[step] = 1;
-    if (!to->path || !to->source)
-        return reading_fail(reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     plain_lines(to->source);
     const char *body = reading_front(reading);
     return body && reading_markdown(reading, body);
@@ -289,12 +278,10 @@ static struct lesson *open_some(const char *folder, enum language language, bool
     lesson->number = (uint32_t)strtoul(lesson->id, NULL, 10);
     lesson->whole = whole;
     snprintf(path, sizeof path, "%.*s/world.lab", (int)end, folder);
-    lesson->world_path = strdup(path);
+    lesson->world_path = xstrdup(path);
     struct reading reading = {.path = path, .language = language, .why = why};
     lesson->world = whole ? file_read(&reading) : NULL;
     lesson->world_has_experiment = lesson->world && script_has_experiment(lesson->world);
-    if (!lesson->world_path)
-        reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     path[end] = 0;
     if (reading.failed || !text_read(lesson, path, LANGUAGE_EN, language, why) ||
         !text_read(lesson, path, LANGUAGE_KO, language, why)) {

@@ -1,6 +1,7 @@
 /* Reads the optional lines of a lesson, which do not affect what its world does. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/course/lesson/requirement.h"
 
@@ -75,10 +76,8 @@ static bool fail_at(struct reading *reader, const struct command *command, unsig
 /* Replaces pairs of ** and ` with the marks that paragraphs have. */
 static char *copy_with_marks(const char *from)
 {
-    char *copy = malloc(strlen(from) + 1), *to = copy;
+    char *copy = xmalloc(strlen(from) + 1), *to = copy;
     bool bold = false, code = false;
-    if (!copy)
-        return NULL;
     for (; *from; from++) {
         if (*from == '`' && (code || strchr(from + 1, '`'))) {
             code = !code;
@@ -135,15 +134,10 @@ static bool is_duplicate(const struct lesson_text *text, const struct annotation
     return false;
 }
 
-static bool append(struct lesson_text *text, const struct annotation *annotation,
+static void append(struct lesson_text *text, const struct annotation *annotation,
                    const struct command *command, unsigned first_string)
 {
-    struct annotation *resized =
-        realloc(text->annotations, (text->annotation_count + 1) * sizeof *resized);
-    if (!resized)
-        return false;
-    text->annotations = resized;
-    struct annotation *added = &resized[text->annotation_count++];
+    struct annotation *added = ARRAY_PUSH(text->annotations, text->annotation_count);
     *added = *annotation;
     char **strings[] = {&added->text, &added->detail, &added->limit, &added->limit_label};
     for (unsigned i = first_string; i < command->count; i++) {
@@ -152,10 +146,7 @@ static bool append(struct lesson_text *text, const struct annotation *annotation
         if (added->kind == ANNOTATION_NAME && string == &added->detail)
             skipped = strlen(WAS_OPTION);
         *string = copy_with_marks(command_word(command, i) + skipped);
-        if (!*string)
-            return false;
     }
-    return true;
 }
 
 static bool is_hash_list(const char *list)
@@ -248,8 +239,7 @@ static bool read_fix_rule(struct reading *reading, const struct syntax *syntax,
     if (lesson_annotation(to, syntax->kind, STEP_VARY, reading->part, LESSON_FIX_RULES - 1))
         return fail_at(reading, command, 0, ERROR_LESSON_MOST, syntax->name,
                        GROUPED(LESSON_FIX_RULES));
-    if (!append(to, annotation, command, command->count))
-        return fail_at(reading, command, 0, ERROR_WORLD_MEMORY, NULL, NULL);
+    append(to, annotation, command, command->count);
 
     struct annotation *added = &to->annotations[to->annotation_count - 1];
     added->text = xstrdup(words);
@@ -297,8 +287,8 @@ bool reading_annotation(struct reading *reading, enum lesson_step step,
                        GROUPED(LESSON_CALLOUTS));
     if (is_duplicate(reading->to, &annotation))
         return fail_at(reading, command, 0, ERROR_LESSON_TWICE, syntax->name, NULL);
-    return append(reading->to, &annotation, command, first) ||
-           fail_at(reading, command, 0, ERROR_WORLD_MEMORY, NULL, NULL);
+    append(reading->to, &annotation, command, first);
+    return true;
 }
 
 bool reading_is_display_option(const char *word)
@@ -322,19 +312,15 @@ bool reading_display_option(struct reading *reading, const struct command *comma
         return fail_at(reading, command, index, ERROR_LESSON_TWICE, word, NULL);
     if (!value[0])
         return fail_at(reading, command, index, ERROR_LESSON_SENTENCE, word, NULL);
-    *string = strdup(value);
-    return *string || fail_at(reading, command, index, ERROR_WORLD_MEMORY, NULL, NULL);
+    *string = xstrdup(value);
+    return true;
 }
 
 bool reading_price(struct reading *reading, enum lesson_step step, const struct command *command)
 {
     struct lesson_text *to = reading->to;
-    struct lesson_price *resized = realloc(to->prices, (to->price_count + 1) * sizeof *resized);
-    if (!resized)
-        return reading_fail(reading, command->line, 1, ERROR_WORLD_MEMORY, NULL, NULL);
-    to->prices = resized;
     to->blocks[step][to->block_count[step] - 1].index = to->price_count;
-    struct lesson_price *price = &resized[to->price_count++];
+    struct lesson_price *price = ARRAY_PUSH(to->prices, to->price_count);
     struct text name = TEXT_CLEARED(price->name);
     for (unsigned i = 1; i + 1 < command->count; i++)
         text_printf(&name, "%s%s", i > 1 ? " " : "", command_word(command, i));

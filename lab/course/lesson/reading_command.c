@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/session/language/language.h"
 #include "sim/engine/str.h"
 
@@ -22,11 +24,6 @@ static bool fail(const struct lesson_command *c, unsigned word, const struct err
 {
     uint32_t column = word < c->command.count ? c->command.words[word].column : 1;
     return reading_fail(c->reading, c->command.line, column, id, a, b);
-}
-
-static bool no_memory(const struct lesson_command *c)
-{
-    return fail(c, 0, ERROR_WORLD_MEMORY, NULL, NULL);
 }
 
 static const char *word(const struct lesson_command *c, unsigned i)
@@ -58,15 +55,9 @@ static struct question *question_of(const struct lesson_command *c, const char *
 static struct question *question_add(const struct lesson_command *c)
 {
     struct lesson_text *to = c->reading->to;
-    bool review = c->step == STEP_REVIEW;
-    struct question **list = review ? &to->reviews : &to->questions;
-    uint32_t *count = review ? &to->review_count : &to->question_count;
-    struct question *more = realloc(*list, (*count + 1) * sizeof *more);
-    if (!more)
-        return NULL;
-    *list = more;
-    memset(&more[*count], 0, sizeof *more);
-    return &more[(*count)++];
+    if (c->step == STEP_REVIEW)
+        return ARRAY_PUSH(to->reviews, to->review_count);
+    return ARRAY_PUSH(to->questions, to->question_count);
 }
 
 /* --- predict ---------------------------------------------------------------------------------- */
@@ -77,7 +68,7 @@ static bool hides_add(const struct lesson_command *c, unsigned at, struct questi
     char most[24];
     for (unsigned i = 0; i < LESSON_HIDES; i++) {
         if (!question->hides[i])
-            return (question->hides[i] = strndup(metric, bytes)) != NULL || no_memory(c);
+            question->hides[i] = xstrndup(metric, bytes);
         if (strlen(question->hides[i]) == bytes && memcmp(question->hides[i], metric, bytes) == 0)
             return true;
     }
@@ -96,8 +87,7 @@ static bool marks_add(const struct lesson_command *c, unsigned at, struct questi
         size_t bytes = strcspn(list, ",");
         if (count == LESSON_MARKS)
             return fail(c, at, ERROR_LESSON_MOST, "parts", most);
-        if (!(question->marks[count] = strndup(list, bytes)))
-            return no_memory(c);
+        question->marks[count] = xstrndup(list, bytes);
         list += bytes;
     }
     return true;
@@ -159,8 +149,7 @@ static bool predict_option(const struct lesson_command *c, unsigned i, struct qu
     } else if (bytes == 1 && words[0] >= 'a' && words[0] < 'a' + LESSON_CHOICES) {
         if (question->choices[words[0] - 'a'])
             return fail(c, i, ERROR_LESSON_TWICE, words, NULL);
-        if (!(question->choices[words[0] - 'a'] = strdup(value)))
-            return no_memory(c);
+        question->choices[words[0] - 'a'] = xstrdup(value);
     } else {
         return fail(c, i, ERROR_LESSON_OPTION, words,
                     question->form == QUESTION_NUMBER
@@ -186,9 +175,9 @@ static bool predict_options(const struct lesson_command *c, struct question *que
     for (unsigned i = 3; i < c->command.count; i++) {
         bool sentence = c->command.words[i].quoted && !question->words && !is_option(word(c, i)) &&
                         !reading_is_display_option(word(c, i));
-        if (sentence && !(question->words = strdup(word(c, i))))
-            return no_memory(c);
-        if (!sentence && !predict_option(c, i, question))
+        if (sentence)
+            question->words = xstrdup(word(c, i));
+        else if (!predict_option(c, i, question))
             return false;
     }
     if (!question->words)
@@ -211,8 +200,6 @@ static bool read_predict(const struct lesson_command *c)
     if (!form_read(word(c, 2), &form))
         return fail(c, 2, ERROR_NOT_A_CHOICE, word(c, 2), "number|choice|map");
     struct question *question = question_add(c);
-    if (!question)
-        return no_memory(c);
     question->line = c->command.line;
     question->part = c->reading->part;
     question->form = form;
@@ -221,11 +208,10 @@ static bool read_predict(const struct lesson_command *c)
         return false;
     struct block *block =
         reading_block(c->reading, c->step, BLOCK_QUESTION, question->words, c->command.line);
-    if (block)
-        block->index = (c->step == STEP_REVIEW ? c->reading->to->review_count
-                                               : c->reading->to->question_count) -
-                       1;
-    return block != NULL;
+    block->index =
+        (c->step == STEP_REVIEW ? c->reading->to->review_count : c->reading->to->question_count) -
+        1;
+    return true;
 }
 
 /* The place of a choice's letter, -1 when the question does not offer it. */
@@ -273,9 +259,8 @@ static bool read_reason(const struct lesson_command *c)
     if (!last_sentence(c, 2, &words))
         return false;
     struct block *block = reading_block(c->reading, c->step, BLOCK_REASON, words, c->command.line);
-    if (block)
-        block->index = c->reading->to->goal_count - 1;
-    return block != NULL;
+    block->index = c->reading->to->goal_count - 1;
+    return true;
 }
 
 /* miss NAME FROM..TO "belief", miss NAME a "belief", or of a map: miss NAME PART "who marks it",
@@ -296,8 +281,7 @@ static bool read_miss(const struct lesson_command *c)
         if (belief.from < 0)
             return fail(c, 2, ERROR_LESSON_CHOICE, range, NULL);
     } else if (question->form == QUESTION_MAP) {
-        if (!(belief.mark = strdup(range)))
-            return no_memory(c);
+        belief.mark = xstrdup(range);
     } else {
         char from[40] = "";
         text_add_bytes(&TEXT(from), range, dots ? (size_t)(dots - range) : strlen(range));
@@ -305,14 +289,8 @@ static bool read_miss(const struct lesson_command *c)
             !lesson_guess_number(dots ? dots + 2 : from, &belief.to) || belief.to < belief.from)
             return fail(c, 2, ERROR_LESSON_RANGE, range, NULL);
     }
-    struct belief *more =
-        realloc(question->beliefs, (question->belief_count + 1) * sizeof *question->beliefs);
-    if (!more)
-        return no_memory(c);
-    question->beliefs = more;
-    if (!(belief.words = strdup(words)))
-        return no_memory(c);
-    more[question->belief_count++] = belief;
+    belief.words = xstrdup(words);
+    *ARRAY_PUSH(question->beliefs, question->belief_count) = belief;
     return true;
 }
 
@@ -324,27 +302,20 @@ static bool read_goal(const struct lesson_command *c)
     struct lesson_text *to = c->reading->to;
     if (c->command.count < 5 || !c->command.words[1].quoted)
         return fail(c, 0, ERROR_LESSON_SENTENCE, word(c, 0), NULL);
-    struct lesson_goal *more = realloc(to->goals, (to->goal_count + 1) * sizeof *more);
-    if (!more)
-        return no_memory(c);
-    to->goals = more;
-    struct lesson_goal *goal = &more[to->goal_count++];
+    struct lesson_goal *goal = ARRAY_PUSH(to->goals, to->goal_count);
     char condition[COMMAND_BYTES] = "";
     struct command tail;
     command_tail(&tail, &c->command, 2);
     language_join(&TEXT(condition), &tail);
-    goal->words = strdup(word(c, 1));
-    goal->condition = strdup(condition);
+    goal->words = xstrdup(word(c, 1));
+    goal->condition = xstrdup(condition);
     goal_read(&goal->parsed, &c->command, 2); /* `outage check` reports an invalid one. */
     goal->line = c->command.line;
     goal->column = c->command.words[2].column;
-    if (!goal->words || !goal->condition)
-        return no_memory(c);
     struct block *block =
         reading_block(c->reading, c->step, BLOCK_GOAL, goal->words, c->command.line);
-    if (block)
-        block->index = to->goal_count - 1;
-    return block != NULL;
+    block->index = to->goal_count - 1;
+    return true;
 }
 
 static bool read_sentence(const struct lesson_command *c, enum block_kind kind)

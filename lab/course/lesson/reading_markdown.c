@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/session/language/language.h"
 
 /* md4c goes on to the next block if a callback returns a positive number. */
@@ -20,10 +22,9 @@ struct walk {
     enum fence fence;
     bool heading, part, item; /* what is being read: a heading of the second or third level */
     uint32_t line;            /* of the block's first text, 0 not seen yet */
-    char *words;              /* of the present block */
-    size_t used, room;
-    const char *end;   /* of the source */
-    const char *place; /* so far lines were counted */
+    struct text words;        /* of the present block */
+    const char *end;          /* of the source */
+    const char *place;        /* so far lines were counted */
     uint32_t place_line;
 };
 
@@ -42,40 +43,30 @@ static uint32_t line_of(struct walk *walk, const char *at)
     return walk->place_line;
 }
 
-static bool words_add(struct walk *walk, const char *at, size_t bytes)
+static void words_add(struct walk *walk, const char *at, size_t bytes)
 {
-    if (walk->used + bytes + 1 > walk->room) {
-        size_t room = (walk->used + bytes + 1) * 2;
-        char *more = realloc(walk->words, room);
-        if (!more)
-            return false;
-        walk->words = more;
-        walk->room = room;
-    }
-    memcpy(walk->words + walk->used, at, bytes);
-    walk->used += bytes;
-    walk->words[walk->used] = 0;
-    return true;
+    text_reserve(&walk->words, bytes);
+    text_add_bytes(&walk->words, at, bytes);
 }
 
 static void words_clear(struct walk *walk)
 {
-    walk->used = 0;
+    walk->words.used = 0;
     walk->line = 0;
-    if (walk->words)
-        walk->words[0] = 0;
+    if (walk->words.at)
+        walk->words.at[0] = 0;
 }
 
 static bool block_end(struct walk *walk, enum block_kind kind)
 {
     bool ok = true;
-    if (walk->used && walk->step == STEP_COUNT)
+    if (walk->words.used && walk->step == STEP_COUNT)
         ok = reading_fail(walk->reading, walk->line, 1,
                           walk->reading->form ? walk->reading->form->before
                                               : ERROR_LESSON_BEFORE_STEP,
                           NULL, NULL);
-    else if (walk->used)
-        ok = reading_block(walk->reading, walk->step, kind, walk->words, walk->line) != NULL;
+    else if (walk->words.used)
+        reading_block(walk->reading, walk->step, kind, walk->words.at, walk->line);
     words_clear(walk);
     return ok;
 }
@@ -121,8 +112,8 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *user)
     case MD_BLOCK_P:
         if (!walk->item)
             words_clear(walk);
-        else if (walk->used)
-            ok = words_add(walk, " ", 1);
+        else if (walk->words.used)
+            words_add(walk, " ", 1);
         break;
     default:
         break;
@@ -135,21 +126,21 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *user)
 static void line_ends_trim(struct walk *walk)
 {
     size_t used = 0;
-    for (size_t i = 0; i < walk->used; i++) {
-        if (walk->words[i] == '\n')
-            while (used && (walk->words[used - 1] == ' ' || walk->words[used - 1] == '\t'))
+    for (size_t i = 0; i < walk->words.used; i++) {
+        if (walk->words.at[i] == '\n')
+            while (used && (walk->words.at[used - 1] == ' ' || walk->words.at[used - 1] == '\t'))
                 used--;
-        walk->words[used++] = walk->words[i];
+        walk->words.at[used++] = walk->words.at[i];
     }
-    walk->used = used;
-    if (walk->words)
-        walk->words[used] = 0;
+    walk->words.used = used;
+    if (walk->words.at)
+        walk->words.at[used] = 0;
 }
 
 /* The lines of a `lab` fence, each a command. */
 static bool fence_lines(struct walk *walk)
 {
-    char *rest = walk->words;
+    char *rest = walk->words.at;
     for (uint32_t number = walk->line, count; rest && *rest; number += count)
         if (!reading_command(walk->reading, walk->step, language_next_line(&rest, &count), number))
             return false;
@@ -159,11 +150,11 @@ static bool fence_lines(struct walk *walk)
 static bool fence_hand_over(struct walk *walk, const MD_ATTRIBUTE *info)
 {
     uint32_t line = line_of(walk, info->text);
-    char *words = strndup(info->text, info->size);
+    char *words = xstrndup(info->text, info->size);
     if (!line) /* it has an escape */
         line = walk->line ? walk->line - 1 : walk->place_line;
-    bool ok = words && words_add(walk, "", 0) &&
-              walk->reading->more->fence(walk->reading, walk->step, words, walk->words, line);
+    words_add(walk, "", 0);
+    bool ok = walk->reading->more->fence(walk->reading, walk->step, words, walk->words.at, line);
     free(words);
     return ok;
 }
@@ -171,8 +162,8 @@ static bool fence_hand_over(struct walk *walk, const MD_ATTRIBUTE *info)
 /* A heading of the second level is a step, one of the third a part of it; there are no others. */
 static bool heading_end(struct walk *walk)
 {
-    const char *name = walk->words ? walk->words : "";
-    if (walk->part && walk->used) {
+    const char *name = walk->words.at ? walk->words.at : "";
+    if (walk->part && walk->words.used) {
         bool ok = reading_part(walk->reading, walk->step, name, walk->line);
         words_clear(walk);
         return ok;
@@ -194,8 +185,9 @@ static bool heading_end(struct walk *walk)
 /* A comment is the author's own; other HTML is shown as it is written. */
 static bool html_end(struct walk *walk)
 {
-    const char *end =
-        walk->words && strncmp(walk->words, "<!--", 4) == 0 ? strstr(walk->words, "-->") : NULL;
+    const char *end = walk->words.at && strncmp(walk->words.at, "<!--", 4) == 0
+                          ? strstr(walk->words.at, "-->")
+                          : NULL;
     if (!end || end[3 + strspn(end + 3, " \n")])
         return block_end(walk, BLOCK_PARAGRAPH);
     words_clear(walk);
@@ -205,14 +197,14 @@ static bool html_end(struct walk *walk)
 static bool code_end(struct walk *walk, const MD_ATTRIBUTE *info)
 {
     struct lesson_text *text = walk->reading->to;
-    bool empty = walk->used == 0;
+    bool empty = walk->words.used == 0;
     if (!block_end(walk, BLOCK_CODE))
         return false;
     if (empty || !info->size)
         return true;
     struct block *block = &text->blocks[walk->step][text->block_count[walk->step] - 1];
-    block->info = strndup(info->text, info->size);
-    return block->info != NULL;
+    block->info = xstrndup(info->text, info->size);
+    return true;
 }
 
 static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
@@ -230,7 +222,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
     case MD_BLOCK_CODE:
         line_ends_trim(walk);
         walk->reading->is_in_fence = true;
-        if (walk->fence == FENCE_LAB && walk->used)
+        if (walk->fence == FENCE_LAB && walk->words.used)
             ok = fence_lines(walk);
         else if (walk->fence == FENCE_OF_FORM)
             ok = fence_hand_over(walk, &((MD_BLOCK_CODE_DETAIL *)detail)->info);
@@ -262,28 +254,24 @@ static int span(MD_SPANTYPE type, void *user, bool enter)
     const char *mark = type == MD_SPAN_STRONG ? (enter ? "\x01" : "\x02")
                        : type == MD_SPAN_CODE ? (enter ? "\x03" : "\x04")
                                               : "";
-    return words_add(walk, mark, strlen(mark)) ? 0 : PARSE_ABORT;
+    words_add(walk, mark, strlen(mark));
+    return 0;
 }
 
 /* Where a link leads, for `outage check`. */
-static bool link_add(struct walk *walk, const MD_ATTRIBUTE *to)
+static void link_add(struct walk *walk, const MD_ATTRIBUTE *to)
 {
     struct lesson_text *text = walk->reading->to;
-    struct lesson_link *more = realloc(text->links, (text->link_count + 1) * sizeof *more);
-    if (!more)
-        return false;
-    text->links = more;
     uint32_t line = to->text ? line_of(walk, to->text) : 0;
-    more[text->link_count] =
-        (struct lesson_link){strndup(to->text ? to->text : "", to->size), line ? line : walk->line};
-    return more[text->link_count++].to != NULL;
+    *ARRAY_PUSH(text->links, text->link_count) = (struct lesson_link){
+        xstrndup(to->text ? to->text : "", to->size), line ? line : walk->line};
 }
 
 static int enter_span(MD_SPANTYPE type, void *detail, void *user)
 {
     struct walk *walk = user;
-    if (type == MD_SPAN_A && !link_add(walk, &((MD_SPAN_A_DETAIL *)detail)->href))
-        return PARSE_ABORT;
+    if (type == MD_SPAN_A)
+        link_add(walk, &((MD_SPAN_A_DETAIL *)detail)->href);
     return span(type, walk, true);
 }
 
@@ -298,20 +286,15 @@ static int text(MD_TEXTTYPE type, const MD_CHAR *at, MD_SIZE bytes, void *user)
     struct walk *walk = user;
     uint32_t line = walk->line ? 0 : line_of(walk, at);
     if (line) { /* a fence may begin with empty lines */
-        for (size_t i = 0; i < walk->used; i++)
-            line -= walk->words[i] == '\n';
+        for (size_t i = 0; i < walk->words.used; i++)
+            line -= walk->words.at[i] == '\n';
         walk->line = line;
     }
-    switch (type) {
-    case MD_TEXT_SOFTBR:
-        return words_add(walk, " ", 1) ? 0 : PARSE_ABORT;
-    case MD_TEXT_BR:
-        return words_add(walk, "\n", 1) ? 0 : PARSE_ABORT;
-    case MD_TEXT_NULLCHAR:
-        return 0;
-    default:
-        return words_add(walk, at, bytes) ? 0 : PARSE_ABORT;
-    }
+    if (type == MD_TEXT_SOFTBR || type == MD_TEXT_BR)
+        words_add(walk, type == MD_TEXT_BR ? "\n" : " ", 1);
+    else if (type != MD_TEXT_NULLCHAR)
+        words_add(walk, at, bytes);
+    return 0;
 }
 
 bool reading_markdown(struct reading *reading, const char *body)
@@ -328,7 +311,7 @@ bool reading_markdown(struct reading *reading, const char *body)
                         .leave_span = leave_span,
                         .text = text};
     int failed = md_parse(body, (MD_SIZE)strlen(body), &parser, &walk);
-    free(walk.words);
+    free(walk.words.at);
     if (failed && !reading->failed)
         reading_fail(reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     return !failed && !reading->failed;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/output/report/spof.h"
 
 enum { SPOF_COUNT, SPOF_PARTS, SPOF_WORST, SPOF_METRICS };
@@ -33,22 +34,10 @@ struct spof_kept {
 
 /* --- trying ----------------------------------------------------------------------------------- */
 
-struct script {
-    char *at;
-    size_t used, room;
-};
-
 static void line_take(void *user, const char *words)
 {
-    struct script *script = user;
-    size_t bytes = strlen(words) + 1;
-    while (script->used + bytes > script->room) {
-        script->room = script->room ? script->room * 2 : 4096;
-        script->at = xrealloc(script->at, script->room);
-    }
-    memcpy(script->at + script->used, words, bytes - 1);
-    script->at[script->used + bytes - 1] = '\n';
-    script->used += bytes;
+    text_reserve(user, strlen(words) + 1);
+    text_printf(user, "%s\n", words);
 }
 
 static bool still_there(const struct session *session, uint32_t variant)
@@ -70,7 +59,7 @@ static bool tell_how_far(void *user, uint32_t done, uint32_t of)
 
 struct session_search {
     struct session *session;
-    struct script script; /* what is run is this very run, as it would be shared */
+    struct text script; /* what is run is this very run, as it would be shared */
     struct spof_options options;
     struct spof_kept *kept;
     struct spof_search *search;
@@ -111,7 +100,7 @@ static void search_keep(struct session_search *search)
 static bool search_whole(struct session_search *search)
 {
     struct spof *spof = &search->kept->spof;
-    const struct script *script = &search->script;
+    const struct text *script = &search->script;
     struct error error;
     if (spof_recall(spof, script->at, script->used, &search->options))
         return true;

@@ -6,6 +6,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/built_in.h"
+#include "lab/base/files/grow.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/text_file.h"
@@ -276,16 +277,10 @@ bool script_system_visit(const char *script, script_system_visitor *visit, void 
 
 /* --- A script that needs no other file -------------------------------------------------------- */
 
-static void reserve_expanded_bytes(struct text *text, size_t bytes)
-{
-    text->bytes = text->used + bytes + 1;
-    text->at = xrealloc(text->at, text->bytes);
-}
-
 static bool append_system_command(void *text, const struct command *command, struct error *error)
 {
     (void)error;
-    reserve_expanded_bytes(text, 2 * sizeof *command);
+    text_reserve(text, 2 * sizeof *command);
     language_join(text, command);
     text_add(text, "\n");
     return true;
@@ -297,13 +292,13 @@ char *script_system_expand(const char *script)
     if (!line)
         return xstrdup(script);
     struct text text = {0};
-    reserve_expanded_bytes(&text, strlen(script));
+    text_reserve(&text, strlen(script));
     text_add_bytes(&text, script, (size_t)(line - script));
     if (!script_system_visit(script, append_system_command, &text, &(struct error){0})) {
         free(text.at);
         return xstrdup(script);
     }
-    reserve_expanded_bytes(&text, strlen(line));
+    text_reserve(&text, strlen(line));
     for (size_t bytes; *line; line += bytes) {
         bytes = language_line_bytes(line);
         bytes += line[bytes] == '\n';

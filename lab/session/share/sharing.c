@@ -7,6 +7,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/script_system.h"
 #include "lab/session/share/external_input_write.h"
@@ -204,8 +205,7 @@ static void line_put(void *user, const char *line)
 /* --- without an app's data -------------------------------------------------------------------- */
 
 struct script {
-    char *at;
-    size_t used, limit;
+    struct text text;
     struct placeholders *placeholders;
     const struct world *world;
 };
@@ -222,14 +222,8 @@ static void line_keep(void *user, const char *line)
         line = masked;
     }
 
-    size_t bytes = strlen(line);
-    if (script->used + bytes + 1 > script->limit) {
-        script->limit = (script->used + bytes + 1) * 2;
-        script->at = xrealloc(script->at, script->limit);
-    }
-    memcpy(script->at + script->used, line, bytes);
-    script->used += bytes;
-    script->at[script->used++] = '\n';
+    text_reserve(&script->text, strlen(line) + 1);
+    text_printf(&script->text, "%s\n", line);
 }
 
 /* Masking changes some replies, and so the digests. The masked run must be simulated to get them.
@@ -248,8 +242,9 @@ struct session *session_for_export(struct session *session, bool no_values, stru
                                       .tape_bytes = session->options.tape_bytes};
     bool written = run_write(session, script.placeholders, line_keep, &script);
     placeholders_free(script.placeholders);
-    struct session *other = written ? session_open(script.at, script.used, &options, error) : NULL;
-    free(script.at);
+    struct session *other =
+        written ? session_open(script.text.at, script.text.used, &options, error) : NULL;
+    free(script.text.at);
     if (!written)
         error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
     if (!other)

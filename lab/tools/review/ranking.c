@@ -60,9 +60,7 @@ struct review_finding *finding_add(struct review *review, enum finding_kind kind
 {
     struct review_search *search = review->search;
     struct finding_draft *draft = xcalloc(1, sizeof *draft);
-    search->drafts = (struct finding_draft **)plan_grow_array((void *)search->drafts,
-                                                              search->draft_count, sizeof(void *));
-    search->drafts[search->draft_count++] = draft;
+    *ARRAY_PUSH(search->drafts, search->draft_count) = draft;
     draft->finding.kind = kind;
     draft->finding.severity = finding_kinds[kind].severity;
     draft->finding.lesson = finding_kinds[kind].lesson;

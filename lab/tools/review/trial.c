@@ -33,9 +33,7 @@ static struct trial *trial_queue(struct review *review, enum trial_type type, co
         text_printf(&script, "at %us %s\n", (unsigned)(REVIEW_FAULT_AT_NS / SECOND_NS),
                     target->command);
     }
-    search->trials = (struct trial **)plan_grow_array((void *)search->trials, search->trial_count,
-                                                      sizeof(void *));
-    search->trials[search->trial_count++] = trial;
+    *ARRAY_PUSH(search->trials, search->trial_count) = trial;
     review->runs_planned++;
     return trial;
 }

@@ -5,6 +5,7 @@
 
 #include "lab/app/panel/panel.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/course/experiment/headline.h"
 #include "sim/client/downtime.h"
 #include "sim/engine/minmax.h"
@@ -95,10 +96,8 @@ static void record_live_sample(void *owner)
     if (!history->count ||
         session_now(row->run.session) != (row->sample_count + 1) * LOOK_SAMPLE_NS)
         return;
-    if (row->sample_count == row->sample_capacity) {
-        row->sample_capacity = 2 * row->sample_capacity + 64;
-        row->samples = xrealloc(row->samples, row->sample_capacity * sizeof *row->samples);
-    }
+    row->samples =
+        array_grow(row->samples, row->sample_count, &row->sample_capacity, sizeof *row->samples);
     row->samples[row->sample_count++] =
         make_live_sample(row, &history->samples[history->count - 1]);
     /* A silence that ended before it counted as downtime was only a slow response. */

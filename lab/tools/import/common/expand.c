@@ -19,8 +19,7 @@
 
 void variables_add(struct variables *variables, const char *name, const char *value)
 {
-    variables->rows = plan_grow_array(variables->rows, variables->count, sizeof *variables->rows);
-    variables->rows[variables->count++] =
+    *ARRAY_PUSH(variables->rows, variables->count) =
         (struct variable){.name = xstrdup(name), .value = xstrdup(value)};
 }
 

@@ -29,8 +29,7 @@ struct fact *import_fact(struct import *import, const char *key, const char *tar
     va_start(arguments, format);
     text_vprintf(&TEXT_CLEARED(text), format, arguments);
     va_end(arguments);
-    facts->rows = plan_grow_array(facts->rows, facts->count, sizeof *facts->rows);
-    struct fact *fact = &facts->rows[facts->count++];
+    struct fact *fact = ARRAY_PUSH(facts->rows, facts->count);
     text_add(&TEXT(fact->component), import->component ? import->component : "");
     text_add(&TEXT(fact->target), target ? target : "");
     fact->key = xstrdup(key);

@@ -38,8 +38,7 @@ static void gitignore_parse_rule(struct gitignore *ignore, size_t folder_bytes, 
     if (start == end)
         return;
     rule.pattern = xstrndup(start, (size_t)(end - start));
-    ignore->rules = plan_grow_array(ignore->rules, ignore->count, sizeof *ignore->rules);
-    ignore->rules[ignore->count++] = rule;
+    *ARRAY_PUSH(ignore->rules, ignore->count) = rule;
 }
 
 void gitignore_load_folder_rules(struct gitignore *ignore, const char *folder)

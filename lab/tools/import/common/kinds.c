@@ -48,11 +48,11 @@ static void add_remark(struct import *import, enum remark_type type, uint32_t li
     struct remarks *remarks = &import->facts.remarks[type];
     char safe_name[2048];
     name_without_value_append(&TEXT_CLEARED(safe_name), name);
-    remarks->rows = plan_grow_array(remarks->rows, remarks->count, sizeof *remarks->rows);
-    remarks->rows[remarks->count++] = (struct remark){.file = make_printable(xstrdup(import->file)),
-                                                      .name = make_printable(xstrdup(safe_name)),
-                                                      .reason = make_printable(xstrdup(reason)),
-                                                      .line = line};
+    *ARRAY_PUSH(remarks->rows, remarks->count) =
+        (struct remark){.file = make_printable(xstrdup(import->file)),
+                        .name = make_printable(xstrdup(safe_name)),
+                        .reason = make_printable(xstrdup(reason)),
+                        .line = line};
 }
 
 void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason)

@@ -18,17 +18,6 @@ struct plan {
     uint32_t name_count, note_count, file_count;
 };
 
-void *plan_grow_array(void *array, uint32_t count, size_t bytes)
-{
-    bool full = (count & (count - 1)) == 0; /* The capacity doubles at each power of two. */
-    size_t capacity = count == 0 ? 1 : (size_t)count * 2;
-    void *resized = full ? realloc(array, capacity * bytes) : array;
-    if (!resized)
-        abort();
-    memset((char *)resized + count * bytes, 0, bytes);
-    return resized;
-}
-
 /* Returns the index of the file that is being read. Files are numbered in order of first use. */
 static uint32_t current_file_index(struct plan *plan)
 {
@@ -36,7 +25,7 @@ static uint32_t current_file_index(struct plan *plan)
     for (uint32_t i = 0; i < plan->file_count; i++)
         if (strcmp(plan->files[i], file) == 0)
             return i;
-    plan->files = plan_grow_array(plan->files, plan->file_count, sizeof *plan->files);
+    plan->files = array_extend(plan->files, plan->file_count, sizeof *plan->files);
     plan->files[plan->file_count] = xstrdup(file);
     return plan->file_count++;
 }
@@ -112,8 +101,7 @@ void plan_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from,
     do
         import_name(name, from, fallback, number++);
     while (is_taken(plan, name));
-    plan->names = plan_grow_array(plan->names, plan->name_count, sizeof *plan->names);
-    memcpy(plan->names[plan->name_count++], name, PLAN_NAME_BYTES);
+    memcpy(*ARRAY_PUSH(plan->names, plan->name_count), name, PLAN_NAME_BYTES);
 }
 
 uint32_t plan_name_count(const struct plan *plan)
@@ -128,7 +116,7 @@ void plan_release_names(struct plan *plan, uint32_t count)
 
 void plan_skip_line(struct plan *plan, uint32_t line, const char *name, const char *reason)
 {
-    plan->notes = plan_grow_array(plan->notes, plan->note_count, sizeof *plan->notes);
+    plan->notes = array_extend(plan->notes, plan->note_count, sizeof *plan->notes);
     plan->notes[plan->note_count] = (struct note){current_file_index(plan), line, plan->note_count,
                                                   xstrdup(name), xstrdup(reason)};
     plan->note_count++;

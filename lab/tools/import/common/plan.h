@@ -6,6 +6,7 @@
 #define LAB_TOOLS_IMPORT_COMMON_PLAN_H
 
 #include "lab/tools/import/common/kinds.h"
+#include "lab/base/files/grow.h"
 
 #define PLAN_NAME_BYTES 32 /* The buffer size for a valid name, including its NUL. */
 
@@ -29,9 +30,6 @@ void plan_skip_line(struct plan *plan, uint32_t line, const char *name, const ch
 /* Like plan_skip_line, but takes the reason in both languages. */
 void plan_skip_line_tr(struct plan *plan, uint32_t line, const char *name, const char *en,
                        const char *ko);
-
-/* Makes room for a zeroed item after the first `count`. Returns the array, which may have moved. */
-void *plan_grow_array(void *array, uint32_t count, size_t bytes);
 
 /* Writes " NAME=VALUE", with the value formatted as a user would type it. */
 void plan_write_setting(FILE *to, const char *name, uint64_t number, enum unit unit);

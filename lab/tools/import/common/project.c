@@ -93,9 +93,7 @@ static void add_project_file(struct project *project, struct import *import, con
                     import_short_path(import, path));
         return;
     }
-    project->paths =
-        (char **)plan_grow_array((void *)project->paths, project->count, sizeof(char *));
-    project->paths[project->count++] = xstrdup(path);
+    *ARRAY_PUSH(project->paths, project->count) = xstrdup(path);
     project->bytes += bytes;
 }
 

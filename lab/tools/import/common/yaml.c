@@ -117,7 +117,7 @@ static uint32_t add_value(struct builder *builder, const yaml_event_t *event)
 {
     struct yaml *yaml = builder->yaml;
     struct level *level = &builder->levels[builder->depth];
-    yaml->values = plan_grow_array(yaml->values, yaml->value_count + 1, sizeof *yaml->values);
+    yaml->values = array_extend(yaml->values, yaml->value_count + 1, sizeof *yaml->values);
     uint32_t id = ++yaml->value_count;
     struct yaml_node *value = &yaml->values[id];
     *value = (struct yaml_node){.line = (uint32_t)event->start_mark.line + 1,
@@ -146,8 +146,8 @@ static void add_anchor(struct yaml *yaml, const yaml_char_t *name, uint32_t valu
 {
     if (!name)
         return;
-    yaml->anchors = plan_grow_array(yaml->anchors, yaml->anchor_count, sizeof *yaml->anchors);
-    yaml->anchors[yaml->anchor_count++] = (struct anchor){xstrdup((const char *)name), value};
+    *ARRAY_PUSH(yaml->anchors, yaml->anchor_count) =
+        (struct anchor){xstrdup((const char *)name), value};
 }
 
 static void free_yaml_anchors(struct yaml *yaml)
@@ -344,7 +344,7 @@ struct yaml *yaml_open(struct import *import, const char *text)
     struct yaml *yaml = xcalloc(1, sizeof *yaml);
     yaml_value root;
     yaml->import = import;
-    yaml->values = plan_grow_array(NULL, 0, sizeof *yaml->values);
+    yaml->values = array_extend(NULL, 0, sizeof *yaml->values);
     if (yaml_add(yaml, text, &root))
         return yaml;
     yaml_close(yaml);
@@ -354,7 +354,7 @@ struct yaml *yaml_open(struct import *import, const char *text)
 struct yaml *yaml_open_quietly(const char *text, struct error *error)
 {
     struct yaml *yaml = xcalloc(1, sizeof *yaml);
-    yaml->values = plan_grow_array(NULL, 0, sizeof *yaml->values);
+    yaml->values = array_extend(NULL, 0, sizeof *yaml->values);
 
     if (parse_documents(&(struct builder){.yaml = yaml, .text = text, .error = error}, text))
         return yaml;

@@ -145,8 +145,7 @@ static void parse_haproxy_route(struct haproxy_reader *reader)
             "백엔드 이름이 요청에 따라 달라지므로 백엔드마다 로드 밸런서를 따로 만듭니다");
         return;
     }
-    proxy->routes = plan_grow_array(proxy->routes, proxy->route_count, sizeof *proxy->routes);
-    struct haproxy_route *route = &proxy->routes[proxy->route_count++];
+    struct haproxy_route *route = ARRAY_PUSH(proxy->routes, proxy->route_count);
     copy_haproxy_name(route->backend, name);
     route->line = reader->command->line;
     route->is_default = strcmp(command_word(reader->command, 0), "default_backend") == 0;
@@ -447,7 +446,7 @@ static void begin_proxy(struct haproxy_reader *reader, enum haproxy_section sect
     proxy.server_count = proxy.route_count = 0;
     proxy.line = reader->command->line;
     copy_haproxy_name(proxy.name, strcmp(name, "from") == 0 ? "" : name);
-    file->proxies = plan_grow_array(file->proxies, file->proxy_count, sizeof *file->proxies);
+    file->proxies = array_extend(file->proxies, file->proxy_count, sizeof *file->proxies);
     file->proxies[file->proxy_count] = proxy;
     reader->proxy = &file->proxies[file->proxy_count++];
 }

@@ -83,7 +83,7 @@ struct haproxy_component {
 
 struct haproxy_site {
     const char *name, *machine; /* The name of the first balancer, and the host of all balancers. */
-    /* Grown with plan_grow_array. Servers that are not listed here are created. */
+    /* Grown with array_extend. Servers that are not listed here are created. */
     struct haproxy_component *components;
     uint32_t component_count;
     struct {

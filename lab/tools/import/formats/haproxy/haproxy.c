@@ -66,8 +66,8 @@ static uint32_t create_component(struct maker *builder, const struct haproxy_ser
                                  bool serves_redis, const char *master)
 {
     builder->site->components =
-        plan_grow_array(builder->site->components, builder->site->component_count,
-                        sizeof *builder->site->components);
+        array_extend(builder->site->components, builder->site->component_count,
+                     sizeof *builder->site->components);
     struct haproxy_component *component =
         &builder->site->components[builder->site->component_count];
     char machine[PLAN_NAME_BYTES], host[PLAN_NAME_BYTES + 8];

@@ -101,8 +101,7 @@ static struct haproxy_server *add_server(struct haproxy_reader *reader, const ch
                                          unsigned number, const char *address)
 {
     struct haproxy_proxy *proxy = reader->proxy;
-    proxy->servers = plan_grow_array(proxy->servers, proxy->server_count, sizeof *proxy->servers);
-    struct haproxy_server *server = &proxy->servers[proxy->server_count++];
+    struct haproxy_server *server = ARRAY_PUSH(proxy->servers, proxy->server_count);
     struct text text = TEXT(server->name);
     *server = proxy->default_server;
     text_add(&text, name);

@@ -56,8 +56,7 @@ static void add_upstream_server(struct nginx_site *site, struct nginx_server ser
     reset_if_out_of_range(site, directive, &server.max_fails, 1000000, 1);
     reset_if_out_of_range(site, directive, &server.max_conns, 1000000, 0);
 
-    site->servers = plan_grow_array(site->servers, site->server_count, sizeof *site->servers);
-    site->servers[site->server_count++] = server;
+    *ARRAY_PUSH(site->servers, site->server_count) = server;
 }
 
 static void skip_in_upstream(const struct nginx_site *site, const struct nginx_directive *upstream)
@@ -102,8 +101,7 @@ static void add_nginx_route(struct nginx_site *site, const struct nginx_settings
     struct nginx_server server = {0};
     for (; nginx_conf_next_server(&site->file.conf, settings, &server); route.count++)
         add_upstream_server(site, server);
-    site->routes = plan_grow_array(site->routes, site->route_count, sizeof *site->routes);
-    site->routes[site->route_count++] = route;
+    *ARRAY_PUSH(site->routes, site->route_count) = route;
 }
 
 /* A balancer has one set of settings for requests.  They come from `location /`, or else from the
@@ -116,8 +114,7 @@ static void add_nginx_location(struct nginx_site *site, uint32_t route_index,
         .route = route_index,
         .is_root = is_in_root_location(settings->pass),
         .is_websocket = nginx_pass_handshake(&site->file.conf, settings->pass).has_upgrade};
-    site->locations = plan_grow_array(site->locations, site->location_count, sizeof location);
-    site->locations[site->location_count++] = location;
+    *ARRAY_PUSH(site->locations, site->location_count) = location;
 
     struct nginx_route *route = &site->routes[route_index];
     const struct nginx_location *current = &site->locations[route->location];
@@ -334,7 +331,7 @@ void nginx_site_read(struct nginx_site *site)
 
 struct nginx_site *nginx_site_open(struct import *import, struct plan *plan)
 {
-    struct nginx_site *site = plan_grow_array(NULL, 0, sizeof *site);
+    struct nginx_site *site = array_extend(NULL, 0, sizeof *site);
     nginx_file_init(&site->file, import, plan);
     return site;
 }

@@ -7,6 +7,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/grow.h"
 #include "lab/base/words/utf8.h"
 #include "lab/cli/batch.h"
 #include "lab/tools/import/formats/redis/conf.h"
@@ -154,11 +155,8 @@ const char *setting_omission_reason(const char *name, enum language language)
 
 struct entry *setting_reserve_entry(struct settings *settings)
 {
-    if (settings->count == settings->capacity) {
-        settings->capacity = settings->capacity ? settings->capacity * 2 : 64;
-        settings->entries =
-            xrealloc(settings->entries, settings->capacity * sizeof *settings->entries);
-    }
+    settings->entries = array_grow(settings->entries, settings->count, &settings->capacity,
+                                   sizeof *settings->entries);
     return &settings->entries[settings->count];
 }
 

@@ -10,8 +10,7 @@
 static void append_command_word(struct flag **flags, uint32_t *count, char *word, uint32_t line,
                                 uint32_t column)
 {
-    *flags = plan_grow_array(*flags, *count, sizeof **flags);
-    (*flags)[(*count)++] = (struct flag){word, line, column};
+    *ARRAY_PUSH(*flags, *count) = (struct flag){word, line, column};
 }
 
 static void replace_newlines_with_spaces(char *text)

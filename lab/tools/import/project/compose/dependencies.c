@@ -66,8 +66,8 @@ void compose_use_add(struct compose *compose, struct compose_service *service, i
             service->uses[i].flags |= flags;
             return;
         }
-    service->uses = plan_grow_array(service->uses, service->use_count, sizeof *service->uses);
-    service->uses[service->use_count++] = (struct compose_use){(uint32_t)other, flags, source};
+    *ARRAY_PUSH(service->uses, service->use_count) =
+        (struct compose_use){(uint32_t)other, flags, source};
 }
 
 bool compose_is_named(const struct compose *compose, const char *text, uint32_t index)

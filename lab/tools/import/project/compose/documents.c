@@ -173,10 +173,8 @@ static bool add_document(struct compose *compose, const struct compose_document 
                          const char *text)
 {
     struct compose_document *document = xmalloc(sizeof *document);
-    compose->documents = plan_grow_array(compose->documents, compose->document_count,
-                                         sizeof(struct compose_document *));
     *document = *prototype;
-    compose->documents[compose->document_count++] = document;
+    *ARRAY_PUSH(compose->documents, compose->document_count) = document;
     const char *previous_file = compose->import->file;
     compose->import->file = document->path;
     bool ok = true;

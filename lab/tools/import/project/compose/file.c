@@ -120,9 +120,7 @@ void compose_host_add(struct compose_service *service, const char *host)
 {
     if (!host || !host[0])
         return;
-    service->hosts = (char **)plan_grow_array((void *)service->hosts, service->host_count,
-                                              sizeof *service->hosts);
-    service->hosts[service->host_count++] = xstrdup(host);
+    *ARRAY_PUSH(service->hosts, service->host_count) = xstrdup(host);
 }
 
 static void read_host_names(const struct compose *compose, struct compose_service *service)
@@ -258,9 +256,7 @@ struct compose_service *compose_service_add(struct compose *compose, const char 
 
 void compose_keep_yaml(struct compose *compose, struct yaml *yaml)
 {
-    compose->manifests = (struct yaml **)plan_grow_array((void *)compose->manifests,
-                                                         compose->manifest_count, sizeof(void *));
-    compose->manifests[compose->manifest_count++] = yaml;
+    *ARRAY_PUSH(compose->manifests, compose->manifest_count) = yaml;
 }
 
 static bool is_started(const struct compose *compose, const struct compose_service *service)

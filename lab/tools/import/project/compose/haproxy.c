@@ -67,9 +67,7 @@ static void check_unknown_backend(const struct compose *compose,
         return;
     if (compose_report_unreachable_backend(compose, balancer, server->address,
                                            binds_port(import->text, server->port))) {
-        site->components =
-            plan_grow_array(site->components, site->component_count, sizeof *site->components);
-        struct haproxy_component *component = &site->components[site->component_count++];
+        struct haproxy_component *component = ARRAY_PUSH(site->components, site->component_count);
         component->is_unreachable = true;
         memcpy(component->address, server->address, sizeof component->address);
     } else if (network_resolve(compose, balancer, address_parse(server->address)) < 0) {
@@ -94,9 +92,7 @@ static void add_haproxy_backends(struct compose *compose, const struct compose_s
                (service->type == PART_BALANCER && !service->is_balancer);
     service->is_called = service->behind_balancer = true;
     for (uint32_t i = 0; i < (service->component_count > 0 ? service->component_count : 1); i++) {
-        site->components =
-            plan_grow_array(site->components, site->component_count, sizeof *site->components);
-        struct haproxy_component *component = &site->components[site->component_count++];
+        struct haproxy_component *component = ARRAY_PUSH(site->components, site->component_count);
         component->is_redis = service->type == PART_STORE;
         component->is_unsupported =
             service->component_count == 0 || !(component->is_redis || (web && service->workload));

@@ -21,9 +21,7 @@ static struct compose_mount *add_mount(const struct compose *compose,
                                        struct compose_service *service, yaml_value value,
                                        const char *source, const char *target)
 {
-    service->mounts =
-        plan_grow_array(service->mounts, service->mount_count, sizeof *service->mounts);
-    struct compose_mount *mount = &service->mounts[service->mount_count++];
+    struct compose_mount *mount = ARRAY_PUSH(service->mounts, service->mount_count);
     mount->source = document_path(compose, value, source);
     mount->target = xstrdup(target);
     mount->value = value;
@@ -42,9 +40,7 @@ static struct compose_mount *add_mount(const struct compose *compose,
 struct compose_mount *compose_mount_inline(struct compose_service *service, const char *target,
                                            const char *text, struct source_line location)
 {
-    service->mounts =
-        plan_grow_array(service->mounts, service->mount_count, sizeof *service->mounts);
-    struct compose_mount *mount = &service->mounts[service->mount_count++];
+    struct compose_mount *mount = ARRAY_PUSH(service->mounts, service->mount_count);
     *mount = (struct compose_mount){.target = xstrdup(target), .text = text, .location = location};
     return mount;
 }

@@ -104,8 +104,7 @@ static void job_target_resolve(struct compose *compose, struct job_target *targe
 static void scrape_jobs_add(struct scrape_jobs *jobs, const struct job_target *target,
                             yaml_value location)
 {
-    jobs->targets = plan_grow_array(jobs->targets, jobs->count, sizeof *jobs->targets);
-    jobs->targets[jobs->count++] = *target;
+    *ARRAY_PUSH(jobs->targets, jobs->count) = *target;
     if (!target->service && target->address)
         compose_report_skipped(jobs->compose, yaml_line(jobs->yaml, location), target->job,
                                "no known service responds for this target, so no alert covers it",

@@ -48,9 +48,7 @@ static void path_normalize(char out[DATA_DIRECTORY_BYTES], const char *folder, c
 void volume_mount_add(struct compose_service *service, const char *target, enum volume_type type,
                       struct source_line source)
 {
-    service->volumes =
-        plan_grow_array(service->volumes, service->volume_count, sizeof *service->volumes);
-    struct volume_mount *mount = &service->volumes[service->volume_count++];
+    struct volume_mount *mount = ARRAY_PUSH(service->volumes, service->volume_count);
     *mount = (struct volume_mount){.type = type, .source = source};
     path_normalize(mount->target, "", target);
 }

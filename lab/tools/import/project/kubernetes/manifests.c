@@ -64,9 +64,7 @@ static void object_add(struct manifests *manifests, struct object object)
     object.name = text_at(&object, 0, "metadata.name");
     if (!object.name[0] || manifests->count == OBJECTS_MAX)
         return;
-    manifests->objects =
-        plan_grow_array(manifests->objects, manifests->count, sizeof *manifests->objects);
-    manifests->objects[manifests->count++] = object;
+    *ARRAY_PUSH(manifests->objects, manifests->count) = object;
 }
 
 static void file_read(struct manifests *manifests, const char *path, const char *text)

@@ -120,9 +120,7 @@ void declarations_find(struct source_scan *scan)
                 to = token_next(file, to);
             to = token_is(file, to, "{") ? token_at(file, to)->match : to;
         }
-        scan->declarations = plan_grow_array(scan->declarations, scan->declaration_count,
-                                             sizeof *scan->declarations);
-        scan->declarations[scan->declaration_count++] =
+        *ARRAY_PUSH(scan->declarations, scan->declaration_count) =
             (struct declaration){token_hash(file, at), type, from, to};
     }
 }
@@ -296,7 +294,6 @@ void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close)
         call.is_unsafe |= has_written && (call.kind == CALL_KAFKA || call.kind == CALL_RABBIT);
         if (!call.qualified_name)
             blocking_read_classify(file, type, at, &call);
-        index->calls = plan_grow_array(index->calls, index->call_count, sizeof call);
-        index->calls[index->call_count++] = call;
+        *ARRAY_PUSH(index->calls, index->call_count) = call;
     }
 }

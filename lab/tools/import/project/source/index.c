@@ -105,8 +105,7 @@ static uint32_t method_read(struct source_scan *scan, struct source_method metho
         (scan->has_outbox && (method.flags & METHOD_JOB)) ||
         token_find(file, start, close, "outbox* Outbox*"))
         method.flags |= METHOD_OUTBOX;
-    index->methods = plan_grow_array(index->methods, index->method_count, sizeof method);
-    index->methods[index->method_count++] = method;
+    *ARRAY_PUSH(index->methods, index->method_count) = method;
     calls_scan(scan, open, close);
     return token_is(file, open, "{") ? close + 1 : close;
 }

@@ -101,7 +101,7 @@ static size_t token_scan(struct source_file *file, size_t offset)
 
 static struct code_token *token_add(struct source_file *file, const char *at)
 {
-    file->tokens = plan_grow_array(file->tokens, file->end, sizeof *file->tokens);
+    file->tokens = array_extend(file->tokens, file->end, sizeof *file->tokens);
     file->tokens[file->end] = (struct code_token){.start = at, .match = file->end};
     return &file->tokens[file->end++];
 }

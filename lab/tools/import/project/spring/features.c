@@ -102,8 +102,7 @@ struct mention *mention_add(struct mentions *mentions, const struct source_file 
 {
     if (!at)
         return NULL;
-    mentions->rows = plan_grow_array(mentions->rows, mentions->count, sizeof *mentions->rows);
-    struct mention *mention = &mentions->rows[mentions->count++];
+    struct mention *mention = ARRAY_PUSH(mentions->rows, mentions->count);
     *mention = (struct mention){.feature = feature,
                                 .source = {file->path, import_line_number(file->code, at)},
                                 .profile = xstrdup(source_profile_at(file, at)),

@@ -165,8 +165,7 @@ static void module_read(struct spring_modules *modules, struct spring_module *mo
 static void module_add(struct spring_modules *modules, uint32_t first, size_t folder_bytes)
 {
     const struct project *project = modules->project;
-    modules->rows = plan_grow_array(modules->rows, modules->count, sizeof *modules->rows);
-    struct spring_module *module = &modules->rows[modules->count++];
+    struct spring_module *module = ARRAY_PUSH(modules->rows, modules->count);
     module->first = first;
     module->folder = xstrndup(project->paths[first], folder_bytes);
     if (folder_bytes <= strlen(project->prefix))
@@ -289,8 +288,7 @@ void spring_app_activate(struct spring_app *app, const struct properties *proper
              mention && mention < module_mentions->rows + module_mentions->count; mention++) {
             if (!properties_condition_matches(properties, mention->profile))
                 continue;
-            active->rows = plan_grow_array(active->rows, active->count, sizeof *mention);
-            active->rows[active->count++] = *mention;
+            *ARRAY_PUSH(active->rows, active->count) = *mention;
             if (spring_is_better_evidence(mention->source.file, best[mention->feature].file))
                 best[mention->feature] = mention->source;
         }

@@ -29,8 +29,8 @@ static void key_normalize(const char *name, size_t bytes, char key[NAME_MAX_BYTE
 void properties_begin(struct properties *properties, const char *file_profile,
                       enum property_rank rank)
 {
-    properties->documents = plan_grow_array(properties->documents, properties->document_count,
-                                            sizeof *properties->documents);
+    properties->documents = array_extend(properties->documents, properties->document_count,
+                                         sizeof *properties->documents);
     properties->documents[properties->document_count] = (struct property_document){
         .file_profile = xstrdup(file_profile), .rank = rank, .root = properties->document_count};
     properties->document_count++;
@@ -77,9 +77,7 @@ void properties_add(struct properties *properties, const char *name, const char 
         document->condition = xstrdup(condition);
         return;
     }
-    properties->rows =
-        plan_grow_array(properties->rows, properties->count, sizeof *properties->rows);
-    properties->rows[properties->count++] =
+    *ARRAY_PUSH(properties->rows, properties->count) =
         (struct property){.key = xstrdup(key),
                           .name = xstrdup(name),
                           .value = trimmed(value),
