@@ -191,10 +191,8 @@ static const struct words fact_loss_reasons[LOSS_REASONS] = {
 static const char *fact_text_phrase_loss(const struct frame_context *frame, unsigned side,
                                          enum ledger_cause cause)
 {
-    for (uint32_t i = 0; cause == LOST_POWER && i < frame->event_count; i++)
-        if (frame->events[i].what == TRACE_DESTROYED &&
-            frame_context_has_event(frame, side, &frame->events[i]))
-            return tr(frame->model->language, "in a host failure", "호스트 장애로");
+    if (cause == LOST_POWER && frame_context_find_event(frame, side, TRACE_DESTROYED, NULL))
+        return tr(frame->model->language, "in a host failure", "호스트 장애로");
 
     /* An experiment's own headline gives the reason. */
     const enum loss_reason reason = frame->looks[side]->status.loss_reason;

@@ -219,6 +219,18 @@ bool frame_context_has_event(const struct frame_context *frame, unsigned side,
            (event->variant < 0 || (uint32_t)event->variant == frame->variants[side]);
 }
 
+const struct news *frame_context_find_event(const struct frame_context *frame, unsigned side,
+                                            enum trace_id what, const char *who)
+{
+    for (uint32_t i = frame->event_count; i-- > 0;) {
+        const struct news *event = &frame->events[i];
+        if (event->what == what && (!who || strcmp(event->who, who) == 0) &&
+            frame_context_has_event(frame, side, event))
+            return event;
+    }
+    return NULL;
+}
+
 bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
                               const struct part *component)
 {

@@ -145,6 +145,9 @@ const char *frame_context_state(const struct frame_context *frame, unsigned side
 /* Returns whether the event has already happened in this case. */
 bool frame_context_has_event(const struct frame_context *frame, unsigned side,
                              const struct news *event);
+/* Returns the latest such event of the component `who` (NULL for any) in this case, or NULL. */
+const struct news *frame_context_find_event(const struct frame_context *frame, unsigned side,
+                                            enum trace_id what, const char *who);
 /* Returns whether the last fault cut the power to the component's host, rather than only
  * stopping the process. */
 bool frame_context_lost_power(const struct frame_context *frame, unsigned side,

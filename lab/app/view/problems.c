@@ -63,13 +63,9 @@ static void add_problem_sentence(struct problem_survey *survey, const char *sent
 static uint64_t find_latest_event_ns(const struct problem_survey *survey,
                                      const struct part *component, enum trace_id trace)
 {
-    for (uint32_t i = survey->frame->event_count; i-- > 0;) {
-        const struct news *event = &survey->frame->events[i];
-        if (event->what == trace && strcmp(event->who, component->name) == 0 &&
-            frame_context_has_event(survey->frame, survey->side, event))
-            return event->time_ns;
-    }
-    return 0;
+    const struct news *event =
+        frame_context_find_event(survey->frame, survey->side, trace, component->name);
+    return event ? event->time_ns : 0;
 }
 
 static bool has_metric_word(const struct look *snapshot, const struct part *component,

@@ -129,13 +129,9 @@ static bool bands_is_spare(const struct look *snapshot, const struct part *compo
 
 static bool bands_has_taken_over(const struct frame_context *frame, const struct part *component)
 {
-    for (const struct news *event = frame->events; event < frame->events + frame->event_count;
-         event++)
-        if ((event->what == TRACE_PROMOTED || event->what == TRACE_SQL_PROMOTED ||
-             event->what == TRACE_ADDRESS_TAKEN) &&
-            frame_context_has_event(frame, 0, event) && strcmp(event->who, component->name) == 0)
-            return true;
-    return false;
+    return frame_context_find_event(frame, 0, TRACE_PROMOTED, component->name) ||
+           frame_context_find_event(frame, 0, TRACE_SQL_PROMOTED, component->name) ||
+           frame_context_find_event(frame, 0, TRACE_ADDRESS_TAKEN, component->name);
 }
 
 static bool bands_has_count(const struct look *snapshot, const struct bands_layout *layout,

@@ -34,17 +34,6 @@ struct replication {
     bool destroyed, promoted;
 };
 
-static bool is_destroyed(const struct frame_context *frame, unsigned side,
-                         const struct part *component)
-{
-    for (uint32_t i = 0; i < frame->event_count; i++)
-        if (frame->events[i].what == TRACE_DESTROYED &&
-            frame_context_has_event(frame, side, &frame->events[i]) &&
-            strcmp(frame->events[i].who, frame_context_machine(frame, side, component)) == 0)
-            return true;
-    return false;
-}
-
 /* Returns the replica that the client has switched to, or else one that the primary can reach. */
 static const struct part *find_replica(const struct frame_context *frame, unsigned side,
                                        const struct replication *pair)
@@ -88,7 +77,8 @@ static bool read_replication(const struct frame_context *frame, unsigned side,
         pair->replica = first;
     }
     pair->acked = look_number(snapshot, pair->client, "acked");
-    pair->destroyed = is_destroyed(frame, side, pair->primary);
+    pair->destroyed = frame_context_find_event(frame, side, TRACE_DESTROYED,
+                                               frame_context_machine(frame, side, pair->primary));
     pair->promoted = pair->client->to == pair->replica->id;
     pair->unreplicated = look_number(snapshot, pair->client, "acked_lost");
     if (!pair->unreplicated)

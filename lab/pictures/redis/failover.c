@@ -173,8 +173,9 @@ static void draw_replication_link(struct frame_context *frame, const struct fail
         wire.state = WIRE_NONE;
     } else if (view->is_flushed && !broken && !view->left->stopped_ns) {
         wire.above = UI_FIT(columns, UI_BAD_BOLD("FLUSHALL"), UI_BAD_BOLD("FLUSH"));
-        wire.below =
-            failover_was_flushed(frame, 0, view->peer) ? SAY("copied", "복제됨") : in_flight;
+        wire.below = frame_context_find_event(frame, 0, TRACE_FLUSHED, view->peer->name)
+                         ? SAY("copied", "복제됨")
+                         : in_flight;
     } else if (view->peer->paused && lag_writes > 0) {
         wire.state = WIRE_WAITING;
         wire.above = redis_number(frame, STYLE_WARN, lag_writes);
@@ -408,7 +409,8 @@ static bool count_replicated_writes(struct frame_context *frame, unsigned side,
     if (frame_context_is_dead(frame, side, view.left) &&
         (view.has_failed_over || view.right->is_partitioned))
         return false;
-    if (question->form != QUESTION_NUMBER && failover_was_flushed(frame, side, view.right))
+    if (question->form != QUESTION_NUMBER &&
+        frame_context_find_event(frame, side, TRACE_FLUSHED, view.right->name))
         *tally = (struct running_count){true, lost, SAY("orders deleted", "건 삭제됨"),
                                         .style = STYLE_BAD};
     else if (question->form != QUESTION_NUMBER)

@@ -126,17 +126,6 @@ const char *failover_name_role(const struct frame_context *frame, const struct f
     return view->has_failed_over ? SAY("new master", "새 마스터") : SAY("master", "마스터");
 }
 
-bool failover_was_flushed(const struct frame_context *frame, unsigned side,
-                          const struct part *server)
-{
-    for (const struct news *event = frame->events; event < frame->events + frame->event_count;
-         event++)
-        if (event->what == TRACE_FLUSHED && strcmp(event->who, server->name) == 0 &&
-            frame_context_has_event(frame, side, event))
-            return true;
-    return false;
-}
-
 bool failover_read_state(struct frame_context *frame, struct failover *view)
 {
     const struct look *snapshot = frame->looks[0];
@@ -151,7 +140,7 @@ bool failover_read_state(struct frame_context *frame, struct failover *view)
     view->acked = look_number(snapshot, view->client, "acked");
     view->latest_lost = view->lost = (int64_t)snapshot->status.writes.lost;
     view->fault_target = view->left;
-    view->is_flushed = failover_was_flushed(frame, 0, view->left);
+    view->is_flushed = frame_context_find_event(frame, 0, TRACE_FLUSHED, view->left->name);
     if (frame->pre_fault[0] && failover_read_roles(frame->pre_fault[0], &before)) {
         if (frame->exploring) /* A lesson's question is about the whole run. */
             view->latest_lost -= (int64_t)before.snapshot->status.writes.lost;

@@ -32,7 +32,5 @@ bool failover_is_replica(const struct look *snapshot, const struct part *redis);
 /* Returns "Redis", "master", "replica", "old master" or "new master". */
 const char *failover_name_role(const struct frame_context *frame, const struct failover *view,
                                const struct part *redis);
-bool failover_was_flushed(const struct frame_context *frame, unsigned side,
-                          const struct part *server);
 
 #endif
