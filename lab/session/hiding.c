@@ -101,8 +101,7 @@ bool session_hidden(const struct session *session, const char *metric)
         const char *hidden = without_variant(*name);
         size_t bytes = strlen(hidden);
         if (strncmp(hidden, metric, bytes) == 0 &&
-            (!metric[bytes] || strcmp(metric + bytes, ".peak") == 0 ||
-             strcmp(metric + bytes, ".since") == 0))
+            (!metric[bytes] || word_listed(metric + bytes, ".peak .since")))
             return true;
         if (is_summary_figure(metric) || total_of(hidden, metric) || is_same_risk(hidden, metric) ||
             is_same_loss(session, hidden, metric))

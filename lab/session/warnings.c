@@ -190,8 +190,7 @@ static void mark_planned_settings(struct subject *subject, const struct command 
 {
     unsigned verb = command_innermost(command);
     bool is_set = strcmp(command_word(command, verb), "set") == 0;
-    subject->routes_planned |= strcmp(command_word(command, verb), "route") == 0 ||
-                               strcmp(command_word(command, verb), "edit") == 0;
+    subject->routes_planned |= word_listed(command_word(command, verb), "route edit");
     for (unsigned word = verb; word < command->count; word++) {
         const char *pair = command_word(command, word);
         subject->planned[SETTING_RELAY] |= strstr(pair, "subscribe=") != NULL;

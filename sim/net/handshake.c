@@ -36,7 +36,7 @@ uint16_t request_head_flags(const struct request_head *head)
         flags |= HEAD_INVALID_HOST;
     if (!text_same_key(head->upgrade, "websocket"))
         flags |= HEAD_NO_UPGRADE;
-    if (!(word_listed("upgrade", head->connection) || word_listed("Upgrade", head->connection)))
+    if (!word_listed("upgrade", head->connection) && !word_listed("Upgrade", head->connection))
         flags |= HEAD_NO_CONNECTION;
     if (!head_is_same_origin(head))
         flags |= HEAD_CROSS_ORIGIN;

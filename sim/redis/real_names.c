@@ -5,12 +5,12 @@
  */
 #include <string.h>
 
-#include "sim/engine/str.h"
-#include "sim/engine/text.h"
 #include "sim/redis/real_names.h"
 
-/* Each list is a single string with a space before and after every name. The groups are those of
- * COMMAND DOCS. */
+#include "sim/engine/str.h"
+#include "sim/engine/text.h"
+
+/* The groups are those of COMMAND DOCS. */
 static const struct {
     const char *group, *names;
 } commands[] = {

@@ -305,7 +305,7 @@ static void match_texts(struct reading *matcher)
             const char *text = matcher->choices[i].text;
             if (strlen(text) != bytes)
                 continue;
-            text += (str_after_prefix(text, "약 ") != NULL) || str_after_prefix(text, "about ")
+            text += str_after_prefix(text, "약 ") || str_after_prefix(text, "about ")
                         ? strcspn(text, " ")
                         : 0;
             struct phrase rest = matcher->rest;
@@ -538,7 +538,7 @@ bool chat_is_addition(const char *message)
              !is_listed(word.text, "저도 나도 아마도 ", true)))
             return true;
     }
-    return (str_after_prefix(phrase.text, "and ") != NULL) || message[0] == '+';
+    return str_after_prefix(phrase.text, "and ") || message[0] == '+';
 }
 
 bool chat_is_correction(const char *message)

@@ -7,6 +7,7 @@
 #include <unistr.h>
 
 #include "lab/base/words/printable.h"
+#include "sim/engine/str.h"
 
 #define DIGITS       "0123456789"
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS
@@ -265,8 +266,7 @@ static void append_percent_encoded(struct text *to, const char *string, const ch
 
 static bool is_url(const char *string)
 {
-    return strncmp(string, "https://", 8) == 0 || strncmp(string, "http://", 7) == 0 ||
-           strncmp(string, "file://", 7) == 0;
+    return str_match_prefix(string, "https://|http://|file://") > 0;
 }
 
 /* --- Text ------------------------------------------------------------------------------------- */

@@ -14,10 +14,9 @@ static bool is_built_in_path(const char *path)
 {
     char bundled_folder[CONTENT_PATH_BYTES], built_in[CONTENT_PATH_BYTES],
         real_path[CONTENT_PATH_BYTES], real_built_in[CONTENT_PATH_BYTES];
-    const char *slash = strrchr(path, '/');
     if (!content_paths_home(SHELF_EXPERIMENTS, bundled_folder))
         return false;
-    text_printf(&TEXT(built_in), "%s/%s", bundled_folder, slash ? slash + 1 : path);
+    text_printf(&TEXT(built_in), "%s/%s", bundled_folder, path_base(path));
     return file_real_path(path, real_path) && file_real_path(built_in, real_built_in) &&
            strcmp(real_path, real_built_in) == 0;
 }

@@ -8,6 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
 #include "lab/session/language/language.h"
+#include "sim/engine/str.h"
 
 #define BYTE_ORDER_MARK "\xEF\xBB\xBF"
 #define EMOJI_FIRST     0x2190 /* The arrows.  Only a few emoji have a lower code point. */
@@ -119,8 +120,7 @@ bool diagnose_paste_error_in_line(struct error *error, const struct command *com
         source += *source == '\n';
     }
     size_t indent = strspn(source, " \t");
-    bool is_fence =
-        strncmp(source + indent, "```", 3) == 0 || strncmp(source + indent, "~~~", 3) == 0;
+    bool is_fence = str_match_prefix(source + indent, "```|~~~") > 0;
     if (is_fence && (syntax == PASTED_WORLD || number == 1))
         return replace_with_paste_error(error, ERROR_PASTED_FENCE, 0, (uint32_t)indent + 1);
     return diagnose_pasted_line(error, source, language_column(command, error), syntax);

@@ -128,8 +128,8 @@ static bool jvm_read_number(struct jvm_options *options, const char *word, const
                             const char *value)
 {
     uint64_t number = 0;
-    options->sets_max_heap |= word_listed(name, " MaxRAM MaxRAMPercentage ");
-    options->sets_initial_heap |= word_listed(name, " InitialHeapSize InitialRAMPercentage ");
+    options->sets_max_heap |= word_listed(name, "MaxRAM MaxRAMPercentage");
+    options->sets_initial_heap |= word_listed(name, "InitialHeapSize InitialRAMPercentage");
     if (strcmp(name, "MaxRAM") == 0)
         return jvm_parse_size(value, &options->ram_bytes);
     if (strcmp(name, "InitialHeapSize") == 0)
@@ -221,7 +221,7 @@ static bool jvm_read_other(struct jvm_options *options, const char *word)
     text_add_bytes(&TEXT_CLEARED(name), word, strcspn(word, ":="));
 
     if (word[0] == '@' || word_listed(name, unsupported) ||
-        word_listed(word, " --add-opens --add-exports --add-modules "))
+        word_listed(word, "--add-opens --add-exports --add-modules"))
         return app_config_refuse(options->config, word);
     if (word[0] != '-')
         return app_config_fail(options->config, APP_PROBLEM_JVM,

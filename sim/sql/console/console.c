@@ -259,8 +259,7 @@ static void reconstruct_sql_line(const struct command *args, struct text *line)
 {
     const char *first = command_word(args, 0), *option = command_word(args, 1);
     bool has_client_prefix = (strcmp(first, "psql") == 0 && strcmp(option, "-c") == 0) ||
-                             ((strcmp(first, "mysql") == 0 || strcmp(first, "mariadb") == 0) &&
-                              strcmp(option, "-e") == 0);
+                             (word_listed(first, "mysql mariadb") && strcmp(option, "-e") == 0);
     text_clear(line);
     for (unsigned from = has_client_prefix ? 2 : 0, i = from; i < args->count; i++) {
         const char *word = command_word(args, i);

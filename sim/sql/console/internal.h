@@ -63,6 +63,7 @@ void console_print_note(struct console *console, const char *error, const char *
 /* Reports a successful change. `tag` is the command tag that psql prints. */
 bool console_report_success(struct console *console, const char *tag);
 
+/* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
 size_t console_width(const char *text, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
 void token_text(const struct token *token, char *to, size_t capacity);

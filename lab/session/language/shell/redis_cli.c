@@ -152,8 +152,7 @@ static void redis_cli_send(struct job *job, struct redis_connection *connection,
     if (is_store && connection->follows_redirects && !follow_redirects(job, connection))
         return;
     if (connection->host[0] && !word_listed(connection->host, "localhost 127.0.0.1") &&
-        text_same_key(job_word(job, 0), "client") &&
-        (text_same_key(job_word(job, 1), "list") || text_same_key(job_word(job, 1), "info")))
+        text_same_key(job_word(job, 0), "client") && key_listed(job_word(job, 1), "list info"))
         rewrite_client_address(job, connection->id);
     text_printf(&line, "tell %s %s", job_name(job, connection->id),
                 is_raw && !is_always_raw(job) ? "--raw " : "");

@@ -20,9 +20,8 @@
 /* Returns whether the base name of the path is one of `names`. */
 static bool is_program(const char *word, const char *const *names)
 {
-    const char *slash = strrchr(word, '/');
     for (; *names; names++)
-        if (strcmp(slash ? slash + 1 : word, *names) == 0)
+        if (strcmp(path_base(word), *names) == 0)
             return true;
     return false;
 }

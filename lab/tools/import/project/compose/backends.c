@@ -59,8 +59,7 @@ static const struct backend *backend_of_url(const char *url)
 
 bool host_is_local(const char *host)
 {
-    return host_is_loopback(host) || strcmp(host, "0.0.0.0") == 0 ||
-           strcmp(host, "host.docker.internal") == 0 || strcmp(host, "172.17.0.1") == 0;
+    return host_is_loopback(host) || word_listed(host, "0.0.0.0 host.docker.internal 172.17.0.1");
 }
 
 bool host_is_ipv4(const char *host)

@@ -18,7 +18,7 @@ static void extract_replicaof_flag(struct flag *flags, uint32_t *count, struct t
 {
     for (uint32_t i = 0; i + 1 < *count; i++) {
         const char *argument = flags[i].text;
-        if (strcmp(argument, "--replicaof") != 0 && strcmp(argument, "--slaveof") != 0)
+        if (!word_listed(argument, "--replicaof --slaveof"))
             continue;
         const char *host = flags[i + 1].text; /* "HOST PORT" may be a single word. */
         uint32_t removed_count = strchr(host, ' ') || i + 2 >= *count ? 2 : 3;
@@ -72,7 +72,7 @@ static void read_master_from_variables(const struct compose_service *service, st
     const char *mode = compose_redis_variable(service, "REPLICATION_MODE");
     const char *host = compose_redis_variable(service, "MASTER_HOST");
     host = host[0] ? host : compose_redis_variable(service, "PRIMARY_HOST");
-    bool is_replica = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
+    bool is_replica = word_listed(mode, "slave replica");
     if (!is_replica || master->used != 0)
         return;
     text_printf(master, "%s %s", host, compose_master_port(service));
@@ -141,8 +141,7 @@ static void report_unread_redis_config(const struct compose *compose,
                                        const struct compose_service *service,
                                        const struct flag *flags, uint32_t count, uint32_t first)
 {
-    bool is_official_image =
-        strcmp(service->program, "redis") == 0 || strcmp(service->program, "valkey") == 0;
+    bool is_official_image = word_listed(service->program, "redis valkey");
     const char *image = service->image;
     bool names_config_file = first < count && flags[first].text[0] != '-';
     bool is_plain_command = count == 0 || flags[0].text[0] == '-' || command_line_is(flags[0].text);

@@ -43,7 +43,7 @@ static const char *comment_end(const char *at, bool is_kotlin)
 static const char *string_end(const char *at, bool is_kotlin, unsigned depth)
 {
     const char quote = *at;
-    bool is_block = (str_after_prefix(at, "\"\"\"") != NULL), is_raw = is_block && is_kotlin;
+    bool is_block = str_after_prefix(at, "\"\"\""), is_raw = is_block && is_kotlin;
     unsigned braces = 0;
     for (at += is_block ? 3 : 1; *at;) {
         if (braces > 0 && comment_end(at, true) != at) {
@@ -56,7 +56,7 @@ static const char *string_end(const char *at, bool is_kotlin, unsigned depth)
         } else if (is_kotlin && quote == '"' && str_after_prefix(at, "${")) {
             braces = 1;
             at += 2;
-        } else if (is_block ? (str_after_prefix(at, "\"\"\"") != NULL)
+        } else if (is_block ? str_after_prefix(at, "\"\"\"") != NULL
                             : *at == quote || *at == '\n') {
             return at + (is_raw ? strspn(at, "\"") : is_block ? 3 : 1);
         } else {
@@ -94,9 +94,7 @@ static size_t token_scan(struct source_file *file, size_t offset)
         while (is_name_byte(at[bytes]))
             bytes++;
     }
-    return bytes > 0                                                            ? bytes
-           : (str_after_prefix(at, "->") != NULL) || str_after_prefix(at, "::") ? 2
-                                                                                : 1;
+    return bytes > 0 ? bytes : str_after_prefix(at, "->") || str_after_prefix(at, "::") ? 2 : 1;
 }
 
 static struct code_token *token_add(struct source_file *file, const char *at)

@@ -5,12 +5,13 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/common/plan.h"
+#include "sim/engine/str.h"
 
 #define MODULES_MAX 500U
 
 bool spring_is_config_name(const char *name)
 {
-    return (strncmp(name, "application", 11) == 0 || strncmp(name, "bootstrap", 9) == 0) &&
+    return str_match_prefix(name, "application|bootstrap") > 0 &&
            (fnmatch("*.y*ml", name, 0) == 0 || fnmatch("*.properties", name, 0) == 0);
 }
 
@@ -22,9 +23,8 @@ static void comments_blank(char *text)
     for (char *line = text, *end; *line; line = end + (*end != 0)) {
         char *code = line + strspn(line, " \t");
         end = line + strcspn(line, "\n");
-        in_block = in_block || strncmp(code, "/*", 2) == 0 || strncmp(code, "<!--", 4) == 0;
-        bool is_blanked =
-            in_block || strncmp(code, "//", 2) == 0 || strncmp(code, "import ", 7) == 0;
+        in_block = in_block || str_match_prefix(code, "/*|<!--") > 0;
+        bool is_blanked = in_block || str_match_prefix(code, "//|import ") > 0;
         size_t bytes = (size_t)(end - line);
         in_block = in_block && !memmem(line, bytes, "*/", 2) && !memmem(line, bytes, "-->", 3);
         if (is_blanked)
@@ -60,8 +60,7 @@ static void parent_blocks_write(FILE *out, const char *parent_build, const char 
             is_module_block = false;
         if (is_module_block)
             fprintf(out, "%.*s\n", (int)bytes, line);
-        is_module_block |= strncmp(line, "subprojects", 11) == 0 ||
-                           strncmp(line, "allprojects", 11) == 0 ||
+        is_module_block |= str_match_prefix(line, "subprojects|allprojects") > 0 ||
                            (strncmp(line, "project(", 8) == 0 &&
                             (memmem(line, bytes, single_quoted, strlen(single_quoted)) ||
                              memmem(line, bytes, double_quoted, strlen(double_quoted))));
