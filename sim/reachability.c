@@ -17,7 +17,7 @@ static bool is_cut_off(const struct world *world, uint32_t machine)
         if (id == machine)
             continue;
         has_other_machines = true;
-        if (!way_is_cut(world, machine, id) && !way_is_cut(world, id, machine))
+        if (!way_is_cut_either(world, machine, id))
             return false;
     }
     return has_other_machines;

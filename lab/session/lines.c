@@ -15,11 +15,6 @@
 
 #include "lab/session/language/script_system.h"
 
-static bool is(const struct command *command, const char *name)
-{
-    return strcmp(command_word(command, 0), name) == 0;
-}
-
 /* A redis.conf, a haproxy.cfg or a compose file: many try it as it is. */
 static bool has_settings(const char *file)
 {
@@ -47,10 +42,10 @@ static bool file_command_read(struct session *session, const struct command *com
         error->line = command->line;
         return false;
     }
-    if (is(command, "heard"))
+    if (command_word_is(command, 0, "heard"))
         return true;
     peaks_scan(session, command);
-    if (is(command, "run"))
+    if (command_word_is(command, 0, "run"))
         session->has_run = true;
     if (taken)
         return true;
@@ -165,11 +160,13 @@ static void lines_carry(struct session *session, bool building)
     struct command command;
     while (session->cursor < session->line_count && !session->file_run.active) {
         command_unpack(&command, session->lines[session->cursor]);
-        if ((is(&command, "run") || is(&command, "variant")) && !sets_act(session))
+        if ((command_word_is(&command, 0, "run") || command_word_is(&command, 0, "variant")) &&
+            !sets_act(session))
             return;
-        if (is(&command, "run") || (is(&command, "variant") && !session->forked))
+        if (command_word_is(&command, 0, "run") ||
+            (command_word_is(&command, 0, "variant") && !session->forked))
             warnings_check(session);
-        if (building && is(&command, "run"))
+        if (building && command_word_is(&command, 0, "run"))
             return;
         if (!line_execute_next(session, &command, &error) &&
             !session_goes_on(session, &command, &error))

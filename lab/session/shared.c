@@ -8,11 +8,6 @@
 #include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
-static bool is(const struct command *command, unsigned word, const char *name)
-{
-    return strcmp(command_word(command, word), name) == 0;
-}
-
 /* Takes a "NAME:" before the next word: the variant is known only once the world is forked, so its
  * name stays in `name`. */
 unsigned shared_label(const struct command *command, unsigned word, char *name)
@@ -110,13 +105,13 @@ bool shared_read(struct session *session, const struct command *command, bool *t
                  struct error *error)
 {
     *taken = true;
-    if (is(command, 0, "act"))
+    if (command_word_is(command, 0, "act"))
         return action_read(session, command, error);
-    if (is(command, 0, "heard"))
+    if (command_word_is(command, 0, "heard"))
         return heard_read(session, command, error);
-    if (is(command, 0, "expect-digest"))
+    if (command_word_is(command, 0, "expect-digest"))
         return digest_read(session, command, error);
-    *taken = is(command, 0, "made-with");
+    *taken = command_word_is(command, 0, "made-with");
     return !*taken || made_with_read(session, command, error);
 }
 
@@ -131,7 +126,7 @@ struct shared_action *shared_next(struct session *session, uint32_t variant)
 {
     for (uint32_t i = 0; i < session->action_count; i++)
         if (!session->actions[i].done &&
-            (is(&session->actions[i].command, 0, "variant")
+            (command_word_is(&session->actions[i].command, 0, "variant")
                  ? variant == 0
                  : of_variant(session, session->actions[i].name, variant)))
             return &session->actions[i];
@@ -275,7 +270,7 @@ static uint64_t before_fork(const struct session *session)
 /* Remembers what was typed: the world has just carried it out. */
 void shared_typed(struct session *session, const struct command *command, uint32_t mask)
 {
-    bool fork = is(command, 0, "variant");
+    bool fork = command_word_is(command, 0, "variant");
     uint32_t first = session->typed_count;
     session->own_way = session->own_way || !session->repeats;
     for (uint32_t i = 0; i < session->variant_count; i++) {
@@ -330,7 +325,7 @@ void shared_rewound(struct session *session, uint64_t time_ns, bool again,
 static bool of(const char *name, const struct shared_action *action)
 {
     return strcmp(action->name, name) == 0 ||
-           (is(&action->command, 0, "variant") &&
+           (command_word_is(&action->command, 0, "variant") &&
             strcmp(command_word(&action->command, 1), name) == 0);
 }
 
@@ -366,7 +361,7 @@ void shared_kept(struct session *session, const char *name)
     for (uint32_t i = kept; i < session->typed_count; i++) {
         struct shared_action *action = &session->typed[i];
         struct command command = action->command;
-        bool fork = is(&command, 0, "variant");
+        bool fork = command_word_is(&command, 0, "variant");
         action->name[0] = 0;
         action->inputs += fork ? 0 : before_fork(session);
         if (fork)
@@ -395,7 +390,7 @@ void shared_unforked(struct session *session)
     for (uint32_t i = 0; i < session->action_count; i++) {
         struct shared_action *action = &session->actions[i];
         bool since = action->time_ns >= session->fork.place.time_ns;
-        if (since && (action->name[0] || is(&action->command, 0, "variant")))
+        if (since && (action->name[0] || command_word_is(&action->command, 0, "variant")))
             action->done = false;
     }
     for (uint32_t i = 0; i < session->counted_count; i++)

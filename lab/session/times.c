@@ -8,11 +8,6 @@
 
 #include "sim/engine/need.h"
 
-static bool is(const struct command *command, unsigned word, const char *name)
-{
-    return strcmp(command_word(command, word), name) == 0;
-}
-
 /* A duration between `least` and ten years. */
 static bool duration_word(const struct command *command, unsigned word, uint64_t least,
                           uint64_t *duration_ns, struct error *error)
@@ -40,7 +35,8 @@ static bool joined(const struct command *command, struct error *error)
 {
     char words[64];
     uint64_t number;
-    text_printf(&TEXT(words), "run %s%s", is(command, 1, "for") ? "" : command_word(command, 1),
+    text_printf(&TEXT(words), "run %s%s",
+                command_word_is(command, 1, "for") ? "" : command_word(command, 1),
                 command_word(command, 2));
     if (!value_parse(words + 4, UNIT_DURATION, NULL, &number, error))
         return false;
@@ -57,7 +53,7 @@ bool act_run(struct session *session, struct call *call)
     const char *usage = lab_command_find("run")->usage;
     uint64_t duration_ns = MAX_DEFAULT_NS;
     running.command = *command;
-    running.until = is(command, 1, "until");
+    running.until = command_word_is(command, 1, "until");
     if (!running.until && command->count == 3 && joined(command, call->error))
         return false;
     if (!need_count(command, 2, running.until ? COMMAND_WORDS : 2, usage, call->error))
@@ -68,7 +64,7 @@ bool act_run(struct session *session, struct call *call)
         for (uint32_t i = 0; i < session->variant_count; i++)
             if (!condition_read(session, i, command, 2, &condition, &end, call->error))
                 return false;
-        if (end < command->count && !is(command, end, "max"))
+        if (end < command->count && !command_word_is(command, end, "max"))
             return error_set(call->error, ERROR_EXTRA_WORD, (uint16_t)end,
                              command_word(command, end), usage);
         if (end < command->count && !need_count(command, end + 2, end + 2, usage, call->error))
@@ -119,23 +115,23 @@ bool schedule_in(struct world *world, const struct command *command, struct erro
 {
     struct command later;
     uint64_t time_ns, every_ns = 0;
-    if (is(command, 0, "ramp"))
+    if (command_word_is(command, 0, "ramp"))
         return world_ramp(world, command, error);
-    if (is(command, 0, "stop-every"))
+    if (command_word_is(command, 0, "stop-every"))
         return stop_every(world, command, error);
-    if (is(command, 0, "unschedule"))
+    if (command_word_is(command, 0, "unschedule"))
         return unschedule(world, command, error);
-    bool every = is(command, 0, "every");
+    bool every = command_word_is(command, 0, "every");
     if (!need_count(command, 3, COMMAND_WORDS, lab_command_find(command_word(command, 0))->usage,
                     error) ||
         !duration_word(command, 1, every ? MS_NS : 0, &time_ns, error) ||
         !command_check(command, 2, true, error))
         return false;
-    if (is(command, 0, "at") && time_ns < world->now_ns)
+    if (command_word_is(command, 0, "at") && time_ns < world->now_ns)
         return time_past(command, 1, world->now_ns, error);
     if (every)
         every_ns = time_ns;
-    if (!is(command, 0, "at"))
+    if (!command_word_is(command, 0, "at"))
         time_ns += world->now_ns;
     command_tail(&later, command, 2);
     if (world_schedule(world, time_ns, every_ns, &later))

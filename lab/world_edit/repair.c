@@ -11,12 +11,9 @@
 
 static bool has_cut_path(const struct world *world, uint32_t machine)
 {
-    for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
-        uint32_t outbound = way_find(world, machine, other),
-                 inbound = way_find(world, other, machine);
-        if ((outbound && way_at(world, outbound)->cut) || (inbound && way_at(world, inbound)->cut))
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;)
+        if (way_is_cut_either(world, machine, other))
             return true;
-    }
     return false;
 }
 

@@ -8,11 +8,6 @@
 #include "sim/client/crowd.h"
 #include "sim/client/deadlines.h"
 
-static bool read_lost(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_compute_client_loss(world, id).lost);
-}
-
 static bool read_unacked_kept(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_unacked_kept(world, id));
@@ -21,11 +16,6 @@ static bool read_unacked_kept(struct world *world, uint32_t id, struct value *va
 static bool read_duplicated(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_duplicated(world, id) + deliveries_of(world, id).duplicated);
-}
-
-static bool read_unreachable(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_unreachable(world, id));
 }
 
 static bool read_unreadable(struct world *world, uint32_t id, struct value *value)
@@ -369,9 +359,9 @@ const struct metric client_metrics[] = {
     {"moved", UNIT_COUNT, COUNTED(moved), "Redis Cluster MOVED redirects followed",
      "Redis Cluster의 MOVED 리다이렉트를 따른 횟수", .sense = SENSE_NEUTRAL,
      .needs = {"op!=http|ws|location"}},
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "The same as `lost`",
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost, "The same as `lost`",
      "`lost`와 같습니다", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
-    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost,
      "Acknowledged writes that are lost as of now, even if the store is still down. It includes "
      "writes made through a server",
      "현재까지 성공 응답 후 유실된 쓰기 수. 스토어가 다운된 동안에도 집계하며, 서버를 거친 쓰기도 "
@@ -387,7 +377,7 @@ const struct metric client_metrics[] = {
      "재시도로 중복 반영된 쓰기 수. op=http에서는 insert, update, incr가 두 번 이상 반영된 요청 "
      "수, op=ws에서는 수신자에게 다시 표시된 메시지 수",
      .sense = SENSE_HARM, .needs = {"op!=location", "op!=ws @history", "op!=http @tracked"}},
-    {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, read_unreachable,
+    {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_unreachable,
      "Acknowledged writes stored in a service that is currently unavailable",
      "성공 응답을 받았지만 서비스 장애로 지금은 읽을 수 없는 쓰기 수", .sense = SENSE_BACKLOG},
     {"availability", UNIT_PERCENT, METRIC_GAUGE, 0, read_availability,

@@ -412,11 +412,6 @@ static uint64_t external_app_count_payloads(const struct world *world, uint32_t 
     return count;
 }
 
-static bool read_lost(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_compute_client_loss(world, id).lost);
-}
-
 static bool read_reply_wait_time(struct world *world, uint32_t id, struct value *value)
 {
     uint64_t since_ns = external_app_of(world, id)->wait_start_ns;
@@ -452,9 +447,9 @@ static const struct metric external_app_metrics[] = {
     GAUGE(connections, "Open connections", "열려 있는 커넥션 수", .sense = SENSE_BENEFIT),
     COUNTER(broken, "Refused or broken connections", "거절되거나 끊긴 커넥션 수",
             .sense = SENSE_HARM),
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "The same as `lost`",
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost, "The same as `lost`",
      "`lost`와 같습니다", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
-    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost,
      "Acknowledged writes that are lost as of now, even if the store is still down",
      "현재까지 성공 응답 후 유실된 쓰기 수(스토어가 다운된 동안에도 집계)", .sense = SENSE_HARM},
     {"no_answer", UNIT_DURATION, METRIC_GAUGE, 0, read_reply_wait_time,

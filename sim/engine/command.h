@@ -55,4 +55,9 @@ void command_tail(struct command *to, const struct command *from, unsigned skip)
 /* A command from plain words, as a program writes it: NULL ends the list. */
 void command_of(struct command *command, const char *first, ...);
 
+static inline bool command_word_is(const struct command *command, unsigned i, const char *word)
+{
+    return strcmp(command_word(command, i), word) == 0;
+}
+
 #endif

@@ -21,4 +21,10 @@ static inline uint64_t hash_string(const char *string)
     return hash_add_bytes(HASH_START, string, strlen(string));
 }
 
+/* Includes the NUL, so that consecutive strings stay apart. */
+static inline uint64_t hash_add_string(uint64_t hash, const char *text)
+{
+    return hash_add_bytes(hash, text, strlen(text) + 1);
+}
+
 #endif

@@ -114,18 +114,10 @@ static void append_kafka_error_name(struct text *text, const struct message *mes
     text_add(text, error_names[message->kafka.error]);
 }
 
-/* The protocol is binary, so there is no text to show. */
-static void format_binary_message(struct spelling *to, const struct message *message,
-                                  const char *wire)
-{
-    (void)message;
-    text_add(&to->head, wire);
-}
-
 #define REQUEST_ROW(type, name, more)                                                              \
-    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, format_binary_message, ""}
+    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
 #define RESPONSE_ROW(type, name, more)                                                             \
-    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, format_binary_message, ""}
+    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
 
 static const struct message_row rows[] = {
     REQUEST_ROW(KAFKA_METADATA, "Metadata", NULL),

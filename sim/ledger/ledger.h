@@ -222,4 +222,8 @@ bool ledger_check(const struct world *world, struct text *why);
 /* A sum that was counted anew is not the one that was kept: says so in `why`. */
 bool ledger_differs(struct text *why, const char *what, uint64_t counted, uint64_t kept);
 
+/* These read the metrics of a component that writes. */
+bool ledger_read_lost(struct world *world, uint32_t id, struct value *value);
+bool ledger_read_unreachable(struct world *world, uint32_t id, struct value *value);
+
 #endif

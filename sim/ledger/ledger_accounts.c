@@ -211,3 +211,13 @@ uint64_t ledger_duplicated(const struct world *world, uint32_t client)
 {
     return totals_of(world, client).duplicated + anomaly_count(world, client, ANOMALY_DUPLICATED);
 }
+
+bool ledger_read_lost(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_compute_client_loss(world, id).lost);
+}
+
+bool ledger_read_unreachable(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_unreachable(world, id));
+}

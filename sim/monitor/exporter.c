@@ -168,23 +168,15 @@ void exporter_on_socket(struct world *world, uint32_t component, uint32_t socket
 
 /* --- Descriptions for display ----------------------------------------------------------------- */
 
-static void format_exporter_message(struct spelling *to, const struct message *message,
-                                    const char *wire)
-{
-    (void)message;
-    text_add(&to->head, wire);
-}
-
 static void append_scrape_status(struct text *text, const struct message *message)
 {
     text_printf(text, "%u %s B", message->http.status, GROUPED(message->bytes));
 }
 
 static const struct message_row rows[] = {
-    [EXPORTER_GET & 0xff] = {"GET /metrics", MESSAGE_IS_REQUEST, NULL, format_exporter_message,
+    [EXPORTER_GET & 0xff] = {"GET /metrics", MESSAGE_IS_REQUEST, NULL, spelling_write_wire,
                              "GET /metrics HTTP/1.1\r\nHost: x:9100\r\n"},
-    [EXPORTER_METRICS & 0xff] = {"", MESSAGE_IS_RESPONSE, append_scrape_status,
-                                 format_exporter_message,
+    [EXPORTER_METRICS & 0xff] = {"", MESSAGE_IS_RESPONSE, append_scrape_status, spelling_write_wire,
                                  "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\n"},
 };
 

@@ -4,15 +4,10 @@
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 
-static void append_http_size(struct text *text, const struct message *message)
-{
-    text_printf(text, "%s B", GROUPED(message->bytes));
-}
-
 static void append_http_status(struct text *text, const struct message *message)
 {
     text_printf(text, "%u ", message->http.status);
-    append_http_size(text, message);
+    message_append_size(text, message);
 }
 
 static const char *connection_header_line(const struct message *message)
@@ -114,7 +109,7 @@ static const struct message_row http_rows[] = {
                              "GET /small"},
     [HTTP_RESPONSE & 0xff] = {"", MESSAGE_IS_RESPONSE, append_http_status, serialize_http_response,
                               "\r\nServer: outage/"},
-    [HTTP_BODY & 0xff] = {"", MESSAGE_IS_RESPONSE, append_http_size, serialize_http_body, "x"},
+    [HTTP_BODY & 0xff] = {"", MESSAGE_IS_RESPONSE, message_append_size, serialize_http_body, "x"},
     [HTTP_PREFACE & 0xff] = {"SETTINGS", MESSAGE_EITHER, NULL, NULL, NULL},
     [HTTP_SETTINGS_ACK & 0xff] = {"SETTINGS ACK", MESSAGE_EITHER, NULL, NULL, NULL},
 };

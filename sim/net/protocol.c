@@ -23,7 +23,7 @@ const struct message_row *message_row_of(const struct message *message)
                : NULL;
 }
 
-static void append_message_size(struct text *text, const struct message *message)
+void message_append_size(struct text *text, const struct message *message)
 {
     text_printf(text, "%s B", GROUPED(message->bytes));
 }
@@ -32,7 +32,7 @@ void message_words(struct text *text, const struct message *message)
 {
     const struct message_row *row = message_row_of(message);
     if (row == NULL) {
-        append_message_size(text, message);
+        message_append_size(text, message);
         return;
     }
     text_add(text, row->name);
@@ -42,7 +42,7 @@ void message_words(struct text *text, const struct message *message)
         !protocol_find(message_protocol(message))->shows_size)
         return;
     text_add(text, "  ");
-    append_message_size(text, message);
+    message_append_size(text, message);
 }
 
 void wire_format_fill(struct spelling *to, char letter)

@@ -51,4 +51,9 @@ void wire_format_fill(struct spelling *to, char letter);
 extern const struct protocol resp_protocol, replication_protocol, sentinel_protocol;
 extern const struct protocol http_protocol, tls_protocol, ws_protocol, position_protocol;
 
+/* Spells a message that has no variable parts. */
+void spelling_write_wire(struct spelling *to, const struct message *message, const char *wire);
+
+void message_append_size(struct text *text, const struct message *message);
+
 #endif

@@ -250,8 +250,7 @@ static void serialize_snapshot_header(struct spelling *to, const struct message 
     text_add_u64(&to->head, message->snapshot.bytes);
 }
 
-static void serialize_wire_text(struct spelling *to, const struct message *message,
-                                const char *wire)
+void spelling_write_wire(struct spelling *to, const struct message *message, const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
@@ -265,7 +264,7 @@ static const struct message_row replication_rows[] = {
     RESP_REPLY_ROW(RESP_CONTINUE, "+CONTINUE", NULL, serialize_resp_line, "+CONTINUE"),
     RESP_REPLY_ROW(RESP_NOMASTERLINK, "-NOMASTERLINK", NULL, serialize_resp_line,
                    "-NOMASTERLINK Can't SYNC while not connected with my master"),
-    RESP_REPLY_ROW(RESP_NEWLINE, "newline", NULL, serialize_wire_text, "\n"),
+    RESP_REPLY_ROW(RESP_NEWLINE, "newline", NULL, spelling_write_wire, "\n"),
     RESP_REPLY_ROW(RESP_BULK_HEAD, "snapshot", NULL, serialize_snapshot_header, "$EOF:"),
     RESP_REPLY_ROW(RESP_BULK, "snapshot", NULL, NULL, NULL),
     RESP_REPLY_ROW(RESP_COMMAND, "stream", NULL, serialize_resp_array, "SET"),
@@ -304,7 +303,7 @@ static const struct message_row sentinel_rows[] = {
     RESP_REQUEST_ROW(RESP_GET_MASTER, "GET-MASTER-ADDR-BY-NAME", NULL, serialize_resp_array,
                      "SENTINEL GET-MASTER-ADDR-BY-NAME"),
     RESP_REPLY_ROW(RESP_INFO_HEAD, "INFO", NULL, serialize_info_reply, "# Server\r\n"),
-    RESP_REPLY_ROW(RESP_INFO_END, "end of INFO", NULL, serialize_wire_text, "\r\n"),
+    RESP_REPLY_ROW(RESP_INFO_END, "end of INFO", NULL, spelling_write_wire, "\r\n"),
     RESP_REPLY_ROW(RESP_HELLO, "hello", NULL, serialize_resp_array, "message __sentinel__:hello"),
     RESP_REPLY_ROW(RESP_VOTE, "vote", NULL, serialize_resp_array, ""),
     RESP_REPLY_ROW(RESP_ADDRESS, "address", NULL, serialize_resp_array, ""),

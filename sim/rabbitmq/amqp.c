@@ -86,21 +86,13 @@ static void describe_amqp_write(struct text *text, const struct message *message
     text_printf(text, " #%" PRIu64, message->amqp.write);
 }
 
-/* AMQP is a binary protocol, so only its protocol header is shown as text. */
-static void serialize_amqp_frame(struct spelling *output, const struct message *message,
-                                 const char *wire)
-{
-    (void)message;
-    text_add(&output->head, wire);
-}
-
 #define AMQP_REQUEST_ROW(type, name, more)                                                         \
-    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, serialize_amqp_frame, ""}
+    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
 #define AMQP_RESPONSE_ROW(type, name, more)                                                        \
-    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, serialize_amqp_frame, ""}
+    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
 
 static const struct message_row message_types[] = {
-    [AMQP_HEADER & 0xff] = {"AMQP 0-9-1", MESSAGE_IS_REQUEST, NULL, serialize_amqp_frame, "AMQP"},
+    [AMQP_HEADER & 0xff] = {"AMQP 0-9-1", MESSAGE_IS_REQUEST, NULL, spelling_write_wire, "AMQP"},
     AMQP_RESPONSE_ROW(AMQP_START, "connection.start", NULL),
     AMQP_REQUEST_ROW(AMQP_START_OK, "connection.start-ok", NULL),
     AMQP_RESPONSE_ROW(AMQP_TUNE, "connection.tune", NULL),
@@ -115,8 +107,8 @@ static const struct message_row message_types[] = {
     AMQP_RESPONSE_ROW(AMQP_NACK, "nack", describe_amqp_write),
     AMQP_RESPONSE_ROW(AMQP_DELIVER, "basic.deliver", describe_amqp_write),
     AMQP_REQUEST_ROW(AMQP_ACK, "basic.ack", describe_amqp_write),
-    [AMQP_CLOSE & 0xff] = {"channel.close", MESSAGE_EITHER, NULL, serialize_amqp_frame, ""},
-    [AMQP_HEARTBEAT & 0xff] = {"heartbeat", MESSAGE_EITHER, NULL, serialize_amqp_frame, ""},
+    [AMQP_CLOSE & 0xff] = {"channel.close", MESSAGE_EITHER, NULL, spelling_write_wire, ""},
+    [AMQP_HEARTBEAT & 0xff] = {"heartbeat", MESSAGE_EITHER, NULL, spelling_write_wire, ""},
     AMQP_REQUEST_ROW(AMQP_NODE_ALIVE, "alive", NULL),
     AMQP_REQUEST_ROW(AMQP_NODE_APPEND, "append_entries", NULL),
     AMQP_REQUEST_ROW(AMQP_NODE_APPEND_REPLY, "append_entries reply", NULL),

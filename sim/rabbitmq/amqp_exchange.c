@@ -7,15 +7,10 @@
 #include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 
-static uint64_t hash_exchange_name(const char *name)
-{
-    return hash_add_bytes(HASH_START, name, strlen(name));
-}
-
 void exchange_open(struct world *world, const struct connecting *options, const char *exchange,
                    bool is_subscriber, struct exchange_link *link)
 {
-    *link = (struct exchange_link){.exchange = hash_exchange_name(exchange),
+    *link = (struct exchange_link){.exchange = hash_string(exchange),
                                    .state = EXCHANGE_CONNECTING,
                                    .is_subscriber = is_subscriber};
     connector_open(world, options, &link->connector);

@@ -17,16 +17,6 @@ static bool read_p99(struct world *world, uint32_t id, struct value *value)
     return latency->count != 0;
 }
 
-static bool read_lost(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_compute_client_loss(world, id).lost);
-}
-
-static bool read_unreachable(struct world *world, uint32_t id, struct value *value)
-{
-    return metric_result(value, ledger_unreachable(world, id));
-}
-
 static bool read_heap_live(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, heap_live(&server_of(world, id)->heap));
@@ -187,13 +177,13 @@ const struct metric server_metrics[] = {
     {"served_without", UNIT_COUNT, COUNTER_MEMBER(served_without),
      "Requests served despite a failed optional call (calls_optional=)",
      "calls_optional=의 호출이 실패했지만 정상 응답한 요청 수", .sense = SENSE_NEUTRAL},
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "The same as `lost`",
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost, "The same as `lost`",
      "`lost`와 같습니다", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
-    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_lost,
      "Acknowledged writes by this server that are lost as of now, even if the store is still down",
      "이 서버의 쓰기 중 현재까지 성공 응답 후 유실된 건수(스토어가 다운된 동안에도 집계)",
      .sense = SENSE_HARM},
-    {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, read_unreachable,
+    {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_unreachable,
      "Acknowledged writes by this server whose store is currently unavailable",
      "이 서버가 성공 응답을 받은 쓰기 중 스토어 장애로 지금은 읽을 수 없는 건수",
      .sense = SENSE_BACKLOG},

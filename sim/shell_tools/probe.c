@@ -29,12 +29,6 @@ static bool parse_address(const char *name, uint32_t *address)
     return true;
 }
 
-static bool is_cut(const struct world *world, uint32_t a, uint32_t b)
-{
-    uint32_t forward = way_find(world, a, b), back = way_find(world, b, a);
-    return (forward && way_at(world, forward)->cut) || (back && way_at(world, back)->cut);
-}
-
 /* Returns the component that responds at an address. A standby responds for a virtual address
  * that it has taken over. */
 static uint32_t address_responder(const struct world *world, uint32_t from, uint32_t id)
@@ -42,7 +36,7 @@ static uint32_t address_responder(const struct world *world, uint32_t from, uint
     const struct component *component = component_at(world, id);
     uint32_t holder = tcp_address_holder(world, id);
     bool is_reachable =
-        component->up && !component->paused && !is_cut(world, from, component->machine);
+        component->up && !component->paused && !way_is_cut_either(world, from, component->machine);
     return holder != 0 && !is_reachable ? holder : id;
 }
 
@@ -109,7 +103,7 @@ enum probe_result probe_echo(struct probe *probe, uint32_t from, uint32_t to, ui
     *rtt_ns = 0;
     if (to == 0)
         return PROBE_NO_ROUTE;
-    bool cut = is_cut(probe->world, from, to);
+    bool cut = way_is_cut_either(probe->world, from, to);
     if (neighbour_would_be_silent(probe->world, from, to, cut))
         return PROBE_NO_ROUTE;
     if (cut || !component_at(probe->world, to)->up)

@@ -43,11 +43,8 @@ const struct trail *trails_of(const struct model *model, uint32_t component)
 static int64_t sum_of(struct world *world, uint32_t id, const char *const metrics[2])
 {
     int64_t sum = 0;
-    for (unsigned i = 0; i < 2 && metrics[i]; i++) {
-        struct value value;
-        if (metric_read_by_name(world, id, metrics[i], &value))
-            sum += value.number;
-    }
+    for (unsigned i = 0; i < 2 && metrics[i]; i++)
+        sum += metric_by_name(world, id, metrics[i]);
     return sum;
 }
 

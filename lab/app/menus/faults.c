@@ -22,9 +22,7 @@ static unsigned count_partitioned_peers(const struct world *world, uint32_t host
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
         if (other == host)
             continue;
-        uint32_t outbound = way_find(world, host, other), inbound = way_find(world, other, host);
-        cut_count +=
-            (outbound && way_at(world, outbound)->cut) || (inbound && way_at(world, inbound)->cut);
+        cut_count += way_is_cut_either(world, host, other);
         ++*peers;
     }
     return cut_count;
@@ -142,7 +140,7 @@ void fault_key_press(struct model *model, int key)
     }
 }
 
-static bool has_selection(const struct model *model)
+bool diagram_has_selection(const struct model *model)
 {
     return look_part(&model->look, model->selected) != NULL;
 }
@@ -168,7 +166,7 @@ const struct action *fault_key_get_action(enum fault_key key)
 }
 
 const struct action fault_keys[] = {
-    {.also = ungrouped_fault_keys, .group = KEYS_BREAK, .here = has_selection}, {0}};
+    {.also = ungrouped_fault_keys, .group = KEYS_BREAK, .here = diagram_has_selection}, {0}};
 
 static bool can_recover(const struct model *model)
 {

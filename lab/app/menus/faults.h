@@ -27,4 +27,6 @@ extern const struct action fault_keys[];
 /* Binds Enter while `r` applies. It goes before the screen's own binding for Enter. */
 extern const struct action recover_keys[];
 
+bool diagram_has_selection(const struct model *model);
+
 #endif

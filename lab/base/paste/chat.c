@@ -73,12 +73,6 @@ const char *chat_read_normalized_line(const char *at, const char *end, char line
     return at + (at < end);
 }
 
-/* The final NUL counts too, so that a name cannot run into the text after it. */
-static uint64_t hash_string(uint64_t sum, const char *text)
-{
-    return hash_add_bytes(sum, text, strlen(text) + 1);
-}
-
 /* The author and time of the message that is being parsed. */
 struct author {
     char name[CHAT_NAME_BYTES], clock[16];
@@ -115,7 +109,8 @@ static void add_chat_line(struct chat *chat, const struct author *author, const 
     line->has_timestamp = author->clock[0];
     line->shares_line = shares_line;
     line->is_question = chat->is_document || (chat->splits_questions && question_is_asked(text));
-    line->hash = hash_string(hash_string(hash_string(HASH_START, line->name), author->clock), text);
+    line->hash = hash_add_string(
+        hash_add_string(hash_add_string(HASH_START, line->name), author->clock), text);
     /* Distinguish a message repeated within the same minute. */
     for (uint32_t i = 0; line->has_timestamp && i < chat->count; i++)
         line->hash += chat->lines[i].hash == line->hash;

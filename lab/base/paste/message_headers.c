@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "lab/base/words/amount.h"
 #include "sim/engine/ascii.h"
 
 #define DIGITS     "0123456789"
@@ -41,13 +42,10 @@ static const char *const recipient_markers[] = {" to ",  " 수신자 ", " 님이
 /* Returns the length of the first of `words` that matches at `at`, or 0 if none does. */
 static size_t match_header_word(const char *at, const char *const *words)
 {
-    for (; *words; words++) {
-        size_t bytes = strlen(*words);
-        if (strncasecmp(at, *words, bytes) == 0 &&
-            !(ascii_is_letter(at[bytes - 1]) && ascii_is_letter(at[bytes])))
-            return bytes;
-    }
-    return 0;
+    size_t bytes = 0;
+    for (; *words && !bytes; words++)
+        bytes = amount_match_word(at, *words);
+    return bytes;
 }
 
 static const char *find_header_word(const char *line, const char *const *words)

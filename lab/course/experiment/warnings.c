@@ -204,20 +204,15 @@ static bool are_options_identical(const struct experiment *experiment, int a, in
     return true;
 }
 
-static uint64_t hash_setting_text(uint64_t hash, const char *text)
-{
-    return hash_add_bytes(hash, text, strlen(text) + 1);
-}
-
 static uint64_t hash_world_parameters(uint64_t hash, const struct world *world)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct kind *kind = component_kind(world, id);
-        hash = hash_setting_text(hash, component_at(world, id)->name);
+        hash = hash_add_string(hash, component_at(world, id)->name);
         for (unsigned i = 0; i < kind->parameter_count; i++) {
             char value[COMMAND_BYTES] = "";
             parameter_add(&TEXT(value), world, &kind->parameters[i], parameter_get(world, id, i));
-            hash = hash_setting_text(hash, value);
+            hash = hash_add_string(hash, value);
         }
     }
     return hash;
@@ -234,7 +229,7 @@ static uint64_t hash_operation_commands(uint64_t hash, const struct experiment_r
         if (operation.action == EXPERIMENT_NONE && strcmp(command_word(&command, 0), "set") == 0)
             continue;
         language_join(&TEXT(line), &command);
-        hash = hash_setting_text(hash, line);
+        hash = hash_add_string(hash, line);
     }
     return hash;
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/session/language/script_system.h"
+#include "sim/engine/ascii.h"
 #include "sim/engine/hash.h"
 
 /* --- places ----------------------------------------------------------------------------------- */
@@ -22,18 +23,13 @@ struct spot spot_world(const struct check *check, uint32_t line, const char *wor
     return (struct spot){check->lesson->world_path, check->lesson->world, line, word, 0};
 }
 
-static bool letter_of_name(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
-
 /* The word as a whole, not as a part of another; NULL when it is not before `end`. */
 static const char *word_find(const char *begin, const char *end, const char *word)
 {
     size_t bytes = strlen(word);
     for (const char *at = begin; bytes && (at = strstr(at, word)) && at + bytes <= end; at++) {
-        bool before = at > begin && letter_of_name(at[-1]) && letter_of_name(word[0]);
-        bool behind = letter_of_name(at[bytes]) && letter_of_name(word[bytes - 1]);
+        bool before = at > begin && ascii_is_word(at[-1]) && ascii_is_word(word[0]);
+        bool behind = ascii_is_word(at[bytes]) && ascii_is_word(word[bytes - 1]);
         if (!before && !behind)
             return at;
     }

@@ -145,11 +145,6 @@ void design_show_hint(struct model *model)
     design->shows_hint = true;
 }
 
-static bool has_selected_component(const struct model *model)
-{
-    return look_part(&model->look, model->selected) != NULL;
-}
-
 /* Ends any replay, because a change must be planned on the design itself and not on a replay
  * with its faults. */
 static void end_replay(struct model *model)
@@ -212,14 +207,14 @@ static bool design_get_choices(const struct model *model, struct choice_list *li
 
 static const struct action build_keys[] = {
     {"a", IN_HELP, {"add", "추가"}, .call = add_design_component},
-    {"e", IN_HELP, {"edit", "편집"}, .call = edit_design_component, .here = has_selected_component},
+    {"e", IN_HELP, {"edit", "편집"}, .call = edit_design_component, .here = diagram_has_selection},
     {"c", IN_HELP, {"code", "코드"}, .call = edit_code, .here = design_has_routes},
     {"Delete",
      IF_ROOM,
      {"remove", "삭제"},
      .call = remove_design_component,
-     .here = has_selected_component},
-    {"Backspace", UNLISTED, .call = remove_design_component, .here = has_selected_component},
+     .here = diagram_has_selection},
+    {"Backspace", UNLISTED, .call = remove_design_component, .here = diagram_has_selection},
     {"u", ON_LINE, {"undo", "되돌리기"}, .call = design_undo},
     {"w", IN_HELP, {"save", "저장"}, .call = design_save},
     {0}};
@@ -252,7 +247,7 @@ static const struct action keys[] = {
      IN_HELP,
      {"inspect", "상세 보기"},
      .call = keys_open_selected,
-     .here = has_selected_component},
+     .here = diagram_has_selection},
     {"Esc",
      ON_LINE,
      {"end the replay", "재생 종료"},

@@ -35,18 +35,13 @@ static void queue_read(const struct model *model, struct queue_state *queue)
     }
 }
 
-static bool is_running(const struct part *component)
-{
-    return component->up && !component->paused;
-}
-
 /* Reads the first messages that a member holds, and returns how many were read. */
 static int messages_read(const struct queue_state *queue, const struct part *member,
                          struct queue_message messages[MAX_MESSAGES])
 {
     if (member == queue->leader)
         return (int)queue_read_ready_messages(queue->world, member->id, 1, messages, MAX_MESSAGES);
-    if (member->kind != KIND_WORKER || !is_running(member))
+    if (member->kind != KIND_WORKER || part_is_stopped(member))
         return 0;
     return ui_min(MAX_MESSAGES, (int)queue_read_worker_messages(queue->world, member->id, messages,
                                                                 MAX_MESSAGES));
@@ -83,7 +78,7 @@ static const char *describe_stopped_worker(struct frame_context *frame,
                                            const struct queue_state *queue,
                                            const struct part *worker)
 {
-    if (!queue->leader || is_running(worker))
+    if (!queue->leader || !part_is_stopped(worker))
         return NULL;
     struct stopped_worker_messages leftovers =
         queue_stopped_worker_messages(queue->world, queue->leader->id, worker->id);
@@ -210,7 +205,7 @@ static void describe_row(struct frame_context *frame, const struct queue_state *
     cells[0] = styled(frame, STYLE_STRONG, member->name);
     cells[2] = state ? styled(frame, STYLE_BAD | STYLE_BOLD, state) : NULL;
     cells[1] = role_of(frame, queue, member);
-    if (!is_running(member) || (!is_worker && member != queue->leader))
+    if (part_is_stopped(member) || (!is_worker && member != queue->leader))
         return;
     if (metric_rate(frame->looks[0], member, is_worker ? "done+done_twice" : "published", &rate))
         cells[2] = is_worker ? PRINT("%s/s done", "처리 %s/s", frame_context_count(frame, rate))

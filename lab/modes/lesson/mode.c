@@ -133,11 +133,6 @@ static bool lesson_mode_open(struct model *model, const struct mode_target *targ
     return true;
 }
 
-static bool lesson_mode_is_shown(const struct model *model)
-{
-    return flow_of(model)->lesson != NULL;
-}
-
 static void lesson_mode_append_step(struct text *to, const struct flow *flow)
 {
     text_printf(to, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);
@@ -218,7 +213,7 @@ const struct mode lesson_mode = {
     .append_item_title = lesson_mode_append_item_title,
     .check = MODE_CHECK(lesson_mode_check),
     .open = lesson_mode_open,
-    .is_shown = lesson_mode_is_shown,
+    .is_shown = flow_active,
     .append_address = lesson_mode_append_address,
     .append_history_key = lesson_mode_append_history_key,
     .append_title = lesson_mode_append_title,

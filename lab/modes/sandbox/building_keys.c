@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/app/menus/faults.h"
 #include "lab/modes/sandbox/menu.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
@@ -19,11 +20,6 @@ static struct plan plan; /* It is static because it is large, and keys are handl
 
 /* Keeps the message of `save_as` until the other screens have accepted the line. */
 static char save_message[LINE_BYTES];
-
-static bool has_part(const struct model *model)
-{
-    return look_part(&model->look, model->selected) != NULL;
-}
 
 static bool is_sandbox(const struct model *model)
 {
@@ -60,12 +56,12 @@ static void ask_to_save(struct model *model)
 
 const struct action building_keys[] = {
     {"a", ON_LINE, {"add", "추가"}, .call = menu_open_add},
-    {"e", ON_LINE, {"edit", "편집"}, .call = menu_open_settings, .here = has_part},
+    {"e", ON_LINE, {"edit", "편집"}, .call = menu_open_settings, .here = diagram_has_selection},
     {"c", IN_HELP, {"traffic", "트래픽"}, .call = menu_open_traffic, .here = menu_has_traffic},
-    {"Delete", IN_HELP, {"remove", "삭제"}, .call = remove_part, .here = has_part},
-    {"Backspace", UNLISTED, .call = remove_part, .here = has_part},
-    {"u", IN_HELP, {"undo", "되돌리기"}, .call = building_undo, .useful = has_part},
-    {"w", IN_HELP, {"save", "저장"}, .call = ask_to_save, .here = has_part},
+    {"Delete", IN_HELP, {"remove", "삭제"}, .call = remove_part, .here = diagram_has_selection},
+    {"Backspace", UNLISTED, .call = remove_part, .here = diagram_has_selection},
+    {"u", IN_HELP, {"undo", "되돌리기"}, .call = building_undo, .useful = diagram_has_selection},
+    {"w", IN_HELP, {"save", "저장"}, .call = ask_to_save, .here = diagram_has_selection},
     {0}};
 
 /* --- Typed commands --------------------------------------------------------------------------- */

@@ -112,3 +112,11 @@ void json_value(struct json *json, const char *name, const struct value *value)
     else
         fputs(words, json->file);
 }
+
+void json_optional_string(struct json *json, const char *name, const char *text)
+{
+    if (text && text[0])
+        json_string(json, name, text);
+    else
+        json_null(json, name);
+}

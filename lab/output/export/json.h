@@ -20,6 +20,7 @@ void json_string(struct json *json, const char *name, const char *words);
 void json_u64(struct json *json, const char *name, uint64_t number);
 void json_seconds(struct json *json, const char *name, uint64_t time_ns); /* It rounds to 1 ms. */
 void json_null(struct json *json, const char *name);
+void json_optional_string(struct json *json, const char *name, const char *text); /* "" is null. */
 void json_bool(struct json *json, const char *name, bool truth);
 
 /* A value: durations ns, sizes bytes, percents and rates decimal, words a string. */

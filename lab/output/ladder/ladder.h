@@ -127,4 +127,9 @@ void ladder_packet(struct text *text, const struct world *world,
 void ladder_print(struct text *text, const struct world *world, const struct ladder_record *record,
                   const struct ladder_scene *scene, enum language language);
 
+static inline bool ladder_segment_is_lost(const struct ladder_segment *segment)
+{
+    return segment->fate != WIRE_LEFT && segment->fate != WIRE_ARRIVED;
+}
+
 #endif

@@ -155,11 +155,6 @@ static uint64_t sent_again(const struct ladder_record *record, uint32_t lost)
     return 0;
 }
 
-static bool is_lost(const struct ladder_segment *segment)
-{
-    return segment->fate != WIRE_LEFT && segment->fate != WIRE_ARRIVED;
-}
-
 /* How far each end had acknowledged, by opener. */
 struct acks {
     uint32_t of[2];
@@ -185,7 +180,7 @@ static void row_add(struct ladder_scene *scene, const struct ladder_record *reco
     struct text words = TEXT(row->words);
     *row = (struct ladder_row){
         .segment = i, .number = scene->packets, .time_ns = segment->wire.time_ns};
-    row->again_ns = is_lost(segment) ? sent_again(record, i) : 0;
+    row->again_ns = ladder_segment_is_lost(segment) ? sent_again(record, i) : 0;
     text_clear(&words);
     ladder_segment_words(&words, segment, news);
 }
@@ -329,7 +324,7 @@ static void rows_make(struct ladder_scene *scene, const struct ladder_record *re
         }
         uint64_t there_ns = wire->arrival_ns ? wire->arrival_ns : wire->time_ns;
         scene->end_ns = there_ns > scene->end_ns ? there_ns : scene->end_ns;
-        scene->lost += is_lost(ladder_at(record, i));
+        scene->lost += ladder_segment_is_lost(ladder_at(record, i));
         if (count - scene->packets < most)
             row_add(scene, record, i, news);
     }

@@ -52,7 +52,7 @@ static bool burst_read_packet(const struct burst_source *source, uint32_t index,
                                     .requests = segment->http_requests,
                                     .phase = BURST_SENT,
                                     .from_client = wire->opener,
-                                    .is_lost = is_captured_segment_lost(segment)};
+                                    .is_lost = ladder_segment_is_lost(segment)};
     if (wire->opener && (wire->flags & WIRE_SYN))
         packet->phase = BURST_TCP;
     else if (segment->message_type == TLS_CLIENT_HELLO)
@@ -80,9 +80,9 @@ static bool burst_follows_gap(const struct burst_source *source, uint32_t index)
         const struct ladder_segment *segment = ladder_at(record, i);
         if (segment->wire.connection != response->connection || segment->wire.opener)
             continue;
-        if (is_captured_segment_lost(segment) && !segment->wire.again)
+        if (ladder_segment_is_lost(segment) && !segment->wire.again)
             missing_bytes += segment->wire.length;
-        else if (!is_captured_segment_lost(segment) && segment->wire.again)
+        else if (!ladder_segment_is_lost(segment) && segment->wire.again)
             missing_bytes -= min_u64(missing_bytes, segment->wire.length);
     }
     return missing_bytes > 0;

@@ -36,11 +36,6 @@ static const char *get_packet_name(const struct ladder_segment *segment, const c
     return (wire->flags & WIRE_FIN) && !wire->length ? "FIN" : inspector_name;
 }
 
-static bool is_lost(const struct ladder_segment *segment)
-{
-    return segment->fate != WIRE_LEFT && segment->fate != WIRE_ARRIVED;
-}
-
 /* An ACK for data explains nothing, so only those that open or close a connection are kept. */
 static struct exchange read_exchange(const struct ladder_side *capture)
 {
@@ -57,7 +52,8 @@ static struct exchange read_exchange(const struct ladder_side *capture)
         if (ack && !(previous & (WIRE_SYN | WIRE_FIN)))
             continue;
         bool closes = (exchange.response || segment->wire.opener) &&
-                      (segment->wire.flags & WIRE_FIN) && !segment->begins && !is_lost(segment);
+                      (segment->wire.flags & WIRE_FIN) && !segment->begins &&
+                      !ladder_segment_is_lost(segment);
         enum packet_kind kind = !ack                  ? closes ? PACKET_CLOSE : PACKET_ESSENTIAL
                                 : previous & WIRE_SYN ? PACKET_HANDSHAKE_ACK
                                                       : PACKET_LAST_ACK;
@@ -126,7 +122,7 @@ static void draw_packet(struct canvas *canvas, struct rect line, const struct pa
                         uint64_t now_ns, bool rejected)
 {
     const struct wire_segment *wire = &packet->segment->wire;
-    bool lost = is_lost(packet->segment);
+    bool lost = ladder_segment_is_lost(packet->segment);
     int last = line.columns - 1, half = line.columns / 2;
     bool crosses = line.rows > 1;
     int span = !crosses ? line.columns : line.columns >= 34 ? half - 7 : half - 1;
@@ -228,7 +224,7 @@ static const char *server_note(struct frame_context *frame, const struct exchang
             PRINT(UI_WARN("closes at %s"), UI_WARN("%s 종료"), clock_text(frame, wire->time_ns)),
             SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")),
             PRINT(UI_WARN("FIN %s"), UI_WARN("%s FIN"), clock_text(frame, wire->time_ns)));
-    if (is_lost(packet->segment))
+    if (ladder_segment_is_lost(packet->segment))
         return UI_FIT(columns, SAY(UI_BAD("lost"), UI_BAD("손실")));
     if (wire->opener && (wire->flags & WIRE_SYN))
         return UI_FIT(columns, SAY("handshake", "핸드셰이크"));

@@ -64,11 +64,6 @@ static const char *get_message_name(const struct frame_context *frame, uint16_t 
 
 /* --- TCP -------------------------------------------------------------------------------------- */
 
-bool is_captured_segment_lost(const struct ladder_segment *segment)
-{
-    return segment->fate != WIRE_LEFT && segment->fate != WIRE_ARRIVED;
-}
-
 /* Returns whether a segment without data is the ACK that completes a handshake or a close. */
 static bool is_final_ack(const struct captured_request *request, const struct wire_segment *wire)
 {
@@ -96,7 +91,7 @@ static void add_tcp_segment(const struct frame_context *frame, struct captured_r
                                      .arrival_ns = segment->settled_ns ? segment->settled_ns
                                                                        : wire->arrival_ns,
                                      .from_client = wire->opener,
-                                     .lost = is_captured_segment_lost(segment)};
+                                     .lost = ladder_segment_is_lost(segment)};
     if (wire->flags & WIRE_SYN) {
         packet.name = wire->opener ? "SYN" : "SYN-ACK";
     } else if (is_payload) {

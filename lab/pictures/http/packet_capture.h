@@ -42,7 +42,6 @@ void read_captured_requests(const struct frame_context *frame, unsigned side,
 bool captured_request_has_handshake(const struct captured_request *request);
 /* Returns the first packet that closes the request's connection, or NULL. */
 const struct captured_packet *captured_request_find_close(const struct captured_request *request);
-bool is_captured_segment_lost(const struct ladder_segment *segment);
 /* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
 const char *format_packet_capture_time(struct frame_context *frame, uint64_t time_ns);
 /* Rounds a time as the table does, which may show the same figure. */

@@ -39,7 +39,7 @@ static struct close_handshake read_close_handshake(const struct ladder_side *cap
         if (!connection || wire->connection != connection || handshake.count == CLOSE_MAX_PACKETS)
             continue;
         bool acknowledges = fin_end[peer] && wire->ack == fin_end[peer] && !is_acknowledged[peer];
-        if (acknowledges && !is_captured_segment_lost(segment))
+        if (acknowledges && !ladder_segment_is_lost(segment))
             is_acknowledged[peer] = true;
         if (is_fin)
             fin_end[wire->opener] = wire->seq + wire->length + 1;
@@ -112,7 +112,7 @@ static void draw_close_packet(struct frame_context *frame, struct canvas *canvas
         .arrival_ns = wire->arrival_ns,
         .phase = PHASE_CLOSE,
         .from_client = wire->opener,
-        .lost = is_captured_segment_lost(packet->segment)};
+        .lost = ladder_segment_is_lost(packet->segment)};
     packet_ladder_draw_packet(canvas, line, &arrow, now_ns);
 }
 

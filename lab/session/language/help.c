@@ -7,15 +7,11 @@
 
 #include "lab/base/errors.h"
 #include "lab/session/language/commands.h"
+#include "sim/engine/ascii.h"
 #include "sim/engine/need.h"
 #include "sim/route/syntax.h"
 
 #define MENTIONS_MOST 8
-
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
 
 static void row_add(struct text *text, const char *usage, const char *sentence, size_t cells)
 {
@@ -314,8 +310,8 @@ static bool has_word(const char *sentence, const char *word)
 {
     size_t bytes = strlen(word);
     for (const char *at = sentence; (at = strstr(at, word)); at++) {
-        bool begins = at == sentence || !is_letter(at[-1]);
-        if (begins && ((unsigned char)word[0] >= 0x80 || !is_letter(at[bytes])))
+        bool begins = at == sentence || !ascii_is_word(at[-1]);
+        if (begins && ((unsigned char)word[0] >= 0x80 || !ascii_is_word(at[bytes])))
             return true;
     }
     return false;

@@ -217,19 +217,25 @@ static enum limit_outcome outcome_of(const struct limit_setup *setup, const stru
                                                                                     : LIMIT_FOUND;
 }
 
+bool limit_changes_merge(struct limit_changes *all, const struct limit_change *change)
+{
+    for (uint32_t i = 0; i < all->count; i++) {
+        struct limit_change *old = &all->list[i];
+        if (strcmp(old->component, change->component) == 0 && strcmp(old->key, change->key) == 0) {
+            memcpy(old->value, change->value, sizeof old->value);
+            return true;
+        }
+    }
+    if (all->count == LIMIT_CHANGES_MAX)
+        return false;
+    all->list[all->count++] = *change;
+    return true;
+}
+
 static void merge_changes(struct limit_changes *to, const struct limit_changes *extra)
 {
-    for (uint32_t i = 0; i < extra->count; i++) {
-        const struct limit_change *change = &extra->list[i];
-        uint32_t at = 0;
-        while (at < to->count && (strcmp(to->list[at].component, change->component) != 0 ||
-                                  strcmp(to->list[at].key, change->key) != 0))
-            at++;
-        if (at < to->count)
-            memcpy(to->list[at].value, change->value, sizeof change->value);
-        else if (at < LIMIT_CHANGES_MAX)
-            to->list[to->count++] = *change;
-    }
+    for (uint32_t i = 0; i < extra->count; i++)
+        limit_changes_merge(to, &extra->list[i]);
 }
 
 void limit_record_pass(struct limit_search *search, const struct limit_verdict *verdict)

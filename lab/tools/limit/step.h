@@ -34,6 +34,8 @@ struct limit_changes {
     uint32_t count;
     struct limit_change list[LIMIT_CHANGES_MAX];
 };
+/* Adds the change, or replaces the value of the same key. Returns false if the list is full. */
+bool limit_changes_merge(struct limit_changes *all, const struct limit_change *change);
 
 enum limit_purpose {
     LIMIT_FOR_SEARCH, /* The search for the limit itself. */

@@ -10,14 +10,6 @@ static void write_json_name_list(struct json *json, const char *name, const stru
     json_close(json, ']');
 }
 
-static void write_json_optional_string(struct json *json, const char *name, const char *text)
-{
-    if (text && text[0])
-        json_string(json, name, text);
-    else
-        json_null(json, name);
-}
-
 static void write_json_evidence(struct json *json, const char *name,
                                 const struct review_evidence *evidence)
 {
@@ -26,9 +18,9 @@ static void write_json_evidence(struct json *json, const char *name,
         return;
     }
     json_open(json, name, '{');
-    write_json_optional_string(json, "file", evidence->file);
+    json_optional_string(json, "file", evidence->file);
     json_u64(json, "line", evidence->line);
-    write_json_optional_string(json, "text", evidence->text);
+    json_optional_string(json, "text", evidence->text);
     json_string(json, "basis", basis_label(evidence->basis, LANGUAGE_EN));
     json_close(json, '}');
 }
@@ -62,7 +54,7 @@ static void write_json_review_component(struct json *json, const struct review_c
     json_string(json, "name", component->name);
     json_string(json, "kind", component->kind);
     json_string(json, "host", component->host);
-    write_json_optional_string(json, "summary", component->summary);
+    json_optional_string(json, "summary", component->summary);
     json_open(json, "calls", '[');
     for (uint32_t i = 0; i < component->calls.count; i++)
         json_string(json, NULL, component->calls.rows[i].name);
@@ -81,8 +73,8 @@ static void write_json_finding(struct json *json, const struct review_finding *f
     json_string(json, "kind", finding_kind_name(finding->kind));
     json_string(json, "severity", severities[finding->severity]);
     json_bool(json, "is_question", finding->is_question);
-    write_json_optional_string(json, "question", finding->question);
-    write_json_optional_string(json, "lesson", finding->lesson);
+    json_optional_string(json, "question", finding->question);
+    json_optional_string(json, "lesson", finding->lesson);
     json_string(json, "component", finding->component);
     json_string(json, "fault", finding->command[0] ? spof_fault_name(finding->fault) : "none");
     json_string(json, "command", finding->command);
@@ -112,8 +104,8 @@ static void write_json_finding(struct json *json, const struct review_finding *f
         json_close(json, '}');
     }
     json_close(json, ']');
-    write_json_optional_string(json, "remark", finding->remark);
-    write_json_optional_string(json, "script", finding->script);
+    json_optional_string(json, "remark", finding->remark);
+    json_optional_string(json, "script", finding->script);
     json_close(json, '}');
 }
 
@@ -136,8 +128,8 @@ void review_write_json(const struct review *review, FILE *out)
     for (uint32_t i = 0; i < review->component_count; i++)
         write_json_review_component(&json, &review->components[i]);
     json_close(&json, ']');
-    write_json_optional_string(&json, "shared_host", review->shared_host);
-    write_json_optional_string(&json, "trouble", review->error_message);
+    json_optional_string(&json, "shared_host", review->shared_host);
+    json_optional_string(&json, "trouble", review->error_message);
     json_string(&json, "world", review->world);
     json_u64(&json, "faults_tried", review->faults_tried);
     json_open(&json, "findings", '[');

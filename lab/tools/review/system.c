@@ -68,11 +68,6 @@ bool review_is_sql(const struct world *world, uint32_t id)
            kind == KIND_PGBOUNCER;
 }
 
-static uint64_t setting_of(const struct world *world, uint32_t id, const char *name)
-{
-    return parameter_get(world, id, (unsigned)parameter_find(component_kind(world, id), name));
-}
-
 /* With virtual threads, the limit on connections is reached first. */
 bool review_has_threads(const struct review *review, uint32_t id)
 {
@@ -80,7 +75,8 @@ bool review_has_threads(const struct review *review, uint32_t id)
     return component_at(world, id)->kind == KIND_SERVER &&
            review_fact(review, id, FACT_RUNTIME, NULL) &&
            parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP &&
-           parameter_get(world, id, SERVER_MAX_THREADS) < setting_of(world, id, "maxConnections");
+           parameter_get(world, id, SERVER_MAX_THREADS) <
+               parameter_by_name(world, id, "maxConnections");
 }
 
 static void pool_size_append(const struct review *review, uint32_t id, const char *parameter,
@@ -88,7 +84,7 @@ static void pool_size_append(const struct review *review, uint32_t id, const cha
 {
     const char *name = review_name(review, id), *comma = out->used ? ", " : "";
     const struct grouped_digits value =
-        grouped_digits(setting_of(review->search->world, id, parameter));
+        grouped_digits(parameter_by_name(review->search->world, id, parameter));
     if (!review_unknown(review, name, parameter, NULL) ||
         facts_is_corrected(&review->facts, parameter))
         text_printf(out, "%s%s %s", comma, label, value.digits);

@@ -14,14 +14,6 @@ static void write_money(struct json *json, const char *name, const struct brief 
                    &(struct value){.unit = UNIT_FACTOR, .number = (int64_t)amount * 10});
 }
 
-static void write_optional_string(struct json *json, const char *name, const char *text)
-{
-    if (text && text[0])
-        json_string(json, name, text);
-    else
-        json_null(json, name);
-}
-
 static void write_requirement_json(struct json *json, const struct brief *brief,
                                    const struct brief_result *result, uint32_t i,
                                    enum language language)
@@ -40,13 +32,13 @@ static void write_requirement_json(struct json *json, const struct brief *brief,
         json_u64(json, "since_ns", finding->since_ns);
     else
         json_null(json, "since_ns");
-    write_optional_string(json, "broken_part",
-                          !failed             ? NULL
-                          : run->component[0] ? run->component
-                                              : run->fault_target);
+    json_optional_string(json, "broken_part",
+                         !failed             ? NULL
+                         : run->component[0] ? run->component
+                                             : run->fault_target);
     json_string(json, "trial", brief->trials[brief->requirements[i].trial].title[language]);
-    write_optional_string(
-        json, "miss", finding->passed ? NULL : brief_failure_reason(brief, result, i, language));
+    json_optional_string(json, "miss",
+                         finding->passed ? NULL : brief_failure_reason(brief, result, i, language));
     json_close(json, '}');
 }
 
@@ -70,14 +62,14 @@ static void write_goal_json(struct json *json, const struct brief_trying *evalua
     json_open(json, NULL, '{');
     json_string(json, "text", requirement->description[language]);
     json_bool(json, "passed", goal->passed);
-    write_optional_string(json, "figure", goal->figure[language]);
+    json_optional_string(json, "figure", goal->figure[language]);
     if (recovery_ns != TIME_NEVER)
         json_u64(json, "recovery_ns", recovery_ns);
     else
         json_null(json, "recovery_ns");
-    write_optional_string(json, "cause", goal->cause.sentence[language]);
-    write_optional_string(json, "component", goal->cause.component);
-    write_optional_string(json, "mark", goal->cause.mark[language]);
+    json_optional_string(json, "cause", goal->cause.sentence[language]);
+    json_optional_string(json, "component", goal->cause.component);
+    json_optional_string(json, "mark", goal->cause.mark[language]);
     json_close(json, '}');
 }
 
@@ -93,7 +85,7 @@ static void write_tests_json(struct json *json, const struct brief_trying *evalu
         json_string(json, "trial", evaluation->brief->trials[test->trial].title[language]);
         if (test->level)
             json_u64(json, "level", test->level);
-        write_optional_string(json, "target", test->target);
+        json_optional_string(json, "target", test->target);
         json_bool(json, "passed", test->passed);
         json_open(json, "goals", '[');
         for (uint32_t i = 0; i < test->goal_count; i++)
@@ -123,10 +115,10 @@ void brief_evaluation_print_json(const struct brief_trying *evaluation, enum lan
     write_money(&json, "budget", brief, result->budget);
     json_string(&json, "currency", brief->currency);
     json_u64(&json, "machines", result->host_count);
-    write_optional_string(&json, "too_large", result->unpriced_host);
-    write_optional_string(&json, "unused_host", result->unused_hosts.names[0]);
+    json_optional_string(&json, "too_large", result->unpriced_host);
+    json_optional_string(&json, "unused_host", result->unused_hosts.names[0]);
     write_hosts_json(&json, "unused_hosts", &result->unused_hosts);
-    write_optional_string(&json, "oversized_heap", result->oversized_heap);
+    json_optional_string(&json, "oversized_heap", result->oversized_heap);
     write_hosts_json(&json, "overcommitted_hosts", &result->overcommitted_hosts);
     json_open(&json, "needs", '[');
     json_open(&json, NULL, '{');

@@ -121,29 +121,13 @@ bool finder_open(struct model *model)
     return search_open(model, &finder_of(model)->applied_fixes, 0);
 }
 
-/* Returns false if there is no room for the change. */
-static bool change_merge(struct limit_changes *all, const struct limit_change *change)
-{
-    for (uint32_t i = 0; i < all->count; i++) {
-        struct limit_change *old = &all->list[i];
-        if (strcmp(old->component, change->component) == 0 && strcmp(old->key, change->key) == 0) {
-            memcpy(old->value, change->value, sizeof old->value);
-            return true;
-        }
-    }
-    if (all->count == LIMIT_CHANGES_MAX)
-        return false;
-    all->list[all->count++] = *change;
-    return true;
-}
-
 bool finder_next_round(struct model *model)
 {
     struct finder *finder = finder_of(model);
     struct limit_changes fixes = finder->applied_fixes;
     bool fits = true;
     for (uint32_t i = 0; i < finder->fix.count; i++)
-        fits = fits && change_merge(&fixes, &finder->fix.list[i]);
+        fits = fits && limit_changes_merge(&fixes, &finder->fix.list[i]);
     if (!fits) {
         model_tell(model, "%s",
                    tr(model->language,
