@@ -99,6 +99,12 @@ static void curl_print_connect_error(const struct shell_run *run, struct transfe
     } else if (connection->response.type == HTTP_RESPONSE) {
         curl_print_error(run, transfer, 35,
                          "OpenSSL/3.0.11: error:0A00010B:SSL routines::wrong version number");
+    } else if (connection->tls != TLS_NO && connection->failure == TCP_RESET_BY_PEER) {
+        curl_print_error(run, transfer, 35, "Recv failure: Connection reset by peer");
+    } else if (connection->tls != TLS_NO && connection->failure == TCP_FINE) {
+        SAY(&TEXT(message), "OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to {}:{} ",
+            W(transfer->host), N(transfer->port));
+        curl_print_error(run, transfer, 35, message);
     } else {
         if (curl_has_option(transfer, 'v'))
             SAY(run->text, "* connect to {a} port {} failed: {}\n", N(connection->address),

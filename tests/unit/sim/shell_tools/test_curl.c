@@ -253,6 +253,10 @@ static void curl_speaks_tls_and_reaches_other_programs(void **state)
     run_more_ms(world, 3000);
     for (size_t i = 0; i < COUNT(rows); i++)
         assert_prints(world, rows[i][0], rows[i][1]);
+
+    /* The kernel accepts the connection, and resets it during the TLS handshake. */
+    run_lines(world, "link phones b latency=1s\ncrash-after old 5500ms");
+    assert_prints(world, "https://old", "curl: (35)");
     plain_close(world);
 }
 
