@@ -311,7 +311,10 @@ static bool open_it(struct spof_try *try, struct error *error)
         }
         enum session_state state = session_finish(try->session, TIME_NEVER);
         taken_ns = session_now(try->session) / 2;
-        *error = *session_error(try->session);
+        if (taken_ns == 0 && try->has_left_out) /* Its only run was a skipped `run until`. */
+            taken_ns = SPOF_GOES_ON_NS;
+        if (state == SESSION_FAILED)
+            spof_copy_error(try->session, error);
         session_close(try->session);
         try->session = NULL;
         if (state == SESSION_FAILED)

@@ -54,6 +54,9 @@ static bool should_skip_command(void *user, const struct command *command)
         trial->has_left_out = true;
         return true;
     }
+    /* These would undo the tested fault, or discard its world. */
+    if (trial->has_struck && word_listed(command_word(command, 0), "rewind unfork keep end"))
+        return true;
     /* Such a run may wait for the effect of a fault that no longer happens. */
     return trial->has_left_out && strcmp(command_word(command, 0), "run") == 0 &&
            strcmp(command_word(command, 1), "until") == 0;
@@ -83,6 +86,14 @@ struct session *spof_open(struct spof_try *trial, struct error *error)
     return trial->session;
 }
 
+void spof_copy_error(struct session *session, struct error *error)
+{
+    const struct command *failed = session_failed_command(session);
+    *error = *session_error(session);
+    error->line = language_line(failed, error);
+    error->column = language_column(failed, error);
+}
+
 bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error)
 {
     session_build(session);
@@ -90,7 +101,7 @@ bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error)
         session_advance(session, time_ns, 0);
     if (session_now(session) >= time_ns)
         return true;
-    *error = *session_error(session);
+    spof_copy_error(session, error);
     return false;
 }
 
@@ -148,10 +159,11 @@ static void update_target(struct spof_run *target, const struct client_counts *n
 }
 
 /* Advances to the next sampling time and takes the sample. */
-static enum spof_step advance_to_next_sample(struct spof_run *run, struct session *session,
+static enum spof_step advance_to_next_sample(struct spof_run *run, const struct spof_try *trial,
                                              uint64_t until_ns, uint64_t budget,
                                              struct error *error)
 {
+    struct session *session = trial->session;
     if (!run->next_ns)
         run->next_ns = session_now(session) + SPOF_SAMPLE_INTERVAL_NS;
     uint64_t next_ns = run->next_ns < until_ns ? run->next_ns : until_ns;
@@ -160,6 +172,7 @@ static enum spof_step advance_to_next_sample(struct spof_run *run, struct sessio
     if (!spof_go_to(session, next_ns, error))
         return SPOF_FAILED;
     run->next_ns = 0;
+    run->world = spof_world(trial); /* A `variant` line replaces the world. */
     const struct client_counts now = spof_read_counts(run->world);
     update_target(run, &now, run->world, session_now(session));
     return SPOF_MORE;
@@ -266,7 +279,7 @@ static void take_down_component(struct spof_run *run, struct session *session)
     run->previous = spof_read_counts(run->world);
 }
 
-static enum spof_step fault_step(const struct spof *spof, const struct spof_try *trial,
+static enum spof_step fault_step(const struct spof *spof, struct spof_try *trial,
                                  struct spof_run *run, uint64_t budget, struct error *error)
 {
     if (!session_approach(trial->session, spof->taken_ns, budget))
@@ -275,6 +288,7 @@ static enum spof_step fault_step(const struct spof *spof, const struct spof_try 
         return SPOF_FAILED;
     run->world = spof_world(trial);
     take_down_component(run, trial->session);
+    trial->has_struck = true;
     run->span_ns = spof->settle_ns + SPOF_GOES_ON_NS;
     run->phase = SPOF_SETTLING;
     return SPOF_MORE;
@@ -288,7 +302,7 @@ enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, st
     if (run->phase == SPOF_BEFORE)
         return fault_step(spof, trial, run, budget, error);
     if (session_now(trial->session) < until_ns)
-        return advance_to_next_sample(run, trial->session, until_ns, budget, error);
+        return advance_to_next_sample(run, trial, until_ns, budget, error);
     if (is_settling) {
         spof_read_clients(run->world, run->settled_clients, run->client_count);
         run->settled = run->previous;

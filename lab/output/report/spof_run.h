@@ -47,6 +47,7 @@ struct spof_try {
     /* With `from`, spof_open reuses the memory of the previous session. */
     struct session *session;
     bool has_left_out; /* A line of the script was left out. */
+    bool has_struck;   /* The tested fault has been injected. */
 };
 
 /* Opens the run's session. Returns NULL and sets `error` on failure. */
@@ -87,5 +88,7 @@ struct spof_run {
  * down the component and fill in its results, except for the per-client results. */
 enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, struct spof_run *run,
                              uint64_t budget, struct error *error);
+/* Returns the session's error with its position in the file. */
+void spof_copy_error(struct session *session, struct error *error);
 
 #endif

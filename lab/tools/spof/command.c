@@ -12,6 +12,7 @@
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
+#include "lab/session/language/script.h"
 #include "lab/tools/import/import.h"
 #include "lab/output/export/impact_json.h"
 #include "lab/base/files/program.h"
@@ -214,6 +215,9 @@ static int find(struct search *search, const char *script, size_t bytes)
     } else {
         text_clear(&text);
         spof_report(spof, &text, search->options.language);
+        if (script_runs(script, "variant", NULL))
+            text_add(&text, tr(search->options.language, "Only the first variant was tested.\n",
+                               "첫 번째 변형만 테스트했습니다.\n"));
         fputs(words, stdout);
         assumptions_print(script, stdout, search->options.language);
     }

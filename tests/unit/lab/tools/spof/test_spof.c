@@ -291,6 +291,22 @@ static void the_files_own_faults_are_left_out(void **state)
     free(plain);
 }
 
+static void no_line_of_the_file_spoils_the_test(void **state)
+{
+    static const char *const scripts[] = {WORLD "run 20s\nrewind 5s\nrun 15s\n",
+                                          WORLD "variant a\nvariant b\nrun 15s\nkeep b\nrun 5s\n",
+                                          WORLD
+                                          "run 15s\nvariant a\nvariant b\nrun 1s\nunfork\nrun 5s\n",
+                                          WORLD "at 2s kill cache\nrun until orders.refused > 0\n"};
+    (void)state;
+    for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
+        struct spof *spof = found(scripts[i], 1);
+        assert_true(spof->taken_ns >= 10 * SECOND_NS);
+        assert_true(part(spof, "cache")->spof);
+        free(spof);
+    }
+}
+
 /* A line that is still to come may change the world, so each run then starts from 0 s. */
 static void copies_and_runs_from_the_start_find_the_same(void **state)
 {
@@ -486,6 +502,7 @@ int main(void)
         cmocka_unit_test(losses_are_counted_after_the_repair),
         cmocka_unit_test(a_fault_is_summarized_from_the_users_side),
         cmocka_unit_test(the_files_own_faults_are_left_out),
+        cmocka_unit_test(no_line_of_the_file_spoils_the_test),
         cmocka_unit_test(the_result_does_not_depend_on_the_number_of_jobs),
         cmocka_unit_test(copies_and_runs_from_the_start_find_the_same),
         cmocka_unit_test(copies_find_what_runs_from_the_start_find),
