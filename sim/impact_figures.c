@@ -2,11 +2,13 @@
 #include "sim/impact_figures.h"
 
 #include "sim/client/client_impact.h"
+#include "sim/client/deadlines.h"
 #include "sim/client/downtime.h"
 #include "sim/engine/minmax.h"
 #include "sim/ledger/anomalies.h"
 #include "sim/ledger/ledger.h"
 #include "sim/rabbitmq/message_waits.h"
+#include "sim/route/queue.h"
 #include "sim/server/server.h"
 #include "sim/sql/table_events.h"
 #include "sim/worker/worker.h"
@@ -28,20 +30,37 @@ static uint64_t impact_count_slow_messages(const struct world *world)
         const uint64_t lost = ledger_compute_store_loss(world, id).lost;
         slow -= min_u64(slow, lost - min_u64(lost, ledger_kept_by(world, id).losses.lost));
     }
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_KAFKA)) != 0;)
+        slow += groups_count_left_behind(world, id);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        slow += queue_count_slow(world, id);
     return slow;
 }
 
+/* A request or a delivery that has already waited this long can only end as slow or worse. */
+static uint64_t impact_count_hanging(const struct world *world)
+{
+    uint64_t count = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        count += deadlines_count_overdue_requests(world, id) +
+                 deadlines_count_outcomes(world, id).slow_in_flight;
+    return count;
+}
+
 /* One repeated request can show as a repeated write, a second row, a second event, a message that
- * is processed twice and a repeated delivery. The largest of these counts has each repetition once.
- */
+ * is processed twice and a repeated delivery. The largest of these counts has each repetition once,
+ * but the repetitions of different clients add up. */
 static uint64_t impact_count_duplicates(const struct world *world)
 {
-    uint64_t repeated_writes = 0;
+    uint64_t of_clients = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (component_kind(world, id)->role == ROLE_USER)
-            repeated_writes += ledger_duplicated(world, id);
+            of_clients +=
+                max_u64(max_u64(ledger_duplicated(world, id), ledger_work(world, id).twice),
+                        deliveries_of(world, id).duplicated);
 
-    const uint64_t counts[] = {repeated_writes,
+    const uint64_t counts[] = {of_clients,
                                anomaly_count(world, 0, ANOMALY_DUPLICATED),
                                anomaly_count(world, 0, ANOMALY_DUPLICATE_ROW),
                                anomaly_count(world, 0, ANOMALY_DUPLICATE_EVENT),
@@ -85,7 +104,8 @@ uint64_t impact_figure_read(const struct world *world, enum impact_figure figure
     case IMPACT_LOGGED_OUT:
         return client_impact_total(world).logged_out;
     case IMPACT_SLOW:
-        return client_impact_total(world).slow + impact_count_slow_messages(world);
+        return client_impact_total(world).slow + impact_count_hanging(world) +
+               impact_count_slow_messages(world);
     case IMPACT_WRONG:
         return impact_count_wrong(world);
     default:

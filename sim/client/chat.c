@@ -90,7 +90,7 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     struct member *m = member_at(world, c, number);
     if (world->history != 0 && recovery_holds_back(world, id, number)) {
         m->left = 0; /* The message stays due if the rate changes. */
-        unsent_deliveries_set_absent(world, id, number, offline_is_stranded(world, id, number));
+        unsent_deliveries_set_absent(world, id, number, true);
         return;
     }
     if (m->is_absent)

@@ -6,6 +6,7 @@
 
 #include "sim/client/crowd.h"
 #include "sim/client/downtime.h"
+#include "sim/client/places.h"
 #include "sim/engine/minmax.h"
 
 #define DEADLINES_BUCKETS_PER_TIMEOUT 32
@@ -163,10 +164,14 @@ struct delivery_outcomes deadlines_count_outcomes(const struct world *world, uin
 
     const struct deadline_bucket *buckets = deadlines_get_buckets(world, id);
     const uint64_t timeout_ns = parameter_get(world, id, CLIENT_TIMEOUT);
-    uint64_t recent = 0;
-    for (int i = 0; i < DEADLINES_BUCKETS; i++)
-        if (world->now_ns - buckets[i].last_sent_ns <= timeout_ns)
+    uint64_t recent = 0, young = 0;
+    for (int i = 0; i < DEADLINES_BUCKETS; i++) {
+        const uint64_t age_ns = world->now_ns - buckets[i].last_sent_ns;
+        if (age_ns <= timeout_ns)
             recent += buckets[i].pending - buckets[i].undeliverable;
+        if (age_ns <= SLOW_RESPONSE_NS)
+            young += buckets[i].pending - buckets[i].undeliverable;
+    }
 
     /* A fetched copy can overtake the original, which then is no longer awaited. */
     const struct delivery_sums sums = deliveries_of(world, id);
@@ -178,7 +183,28 @@ struct delivery_outcomes deadlines_count_outcomes(const struct world *world, uin
                                       .late = crowd->late,
                                       .missed = missed,
                                       .overdue = awaited - in_flight,
-                                      .in_flight = in_flight};
+                                      .in_flight = in_flight,
+                                      .slow_in_flight = in_flight - min_u64(in_flight, young)};
+}
+
+uint64_t deadlines_count_overdue_requests(const struct world *world, uint32_t id)
+{
+    const struct client *client = client_of(world, id);
+    const uint32_t lists[] = {client->open.first, client->delayed.first};
+    /* On a long path, even a healthy request takes more than a second. */
+    uint64_t overdue_ns = SLOW_RESPONSE_NS;
+    if (client->latency.count != 0)
+        overdue_ns = max_u64(overdue_ns, 2 * client->latency.minimum);
+
+    uint64_t count = 0;
+    for (size_t list = 0; list < sizeof lists / sizeof *lists; list++) {
+        for (uint32_t i = lists[list]; i != 0; i = request_at(world, i)->after) {
+            const struct request *request = request_at(world, i);
+            count +=
+                request->state != REQUEST_THINKING && world->now_ns - request->due_ns > overdue_ns;
+        }
+    }
+    return count;
 }
 
 void deadlines_free(struct world *world, uint32_t id)

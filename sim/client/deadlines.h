@@ -16,9 +16,12 @@
 /* Every delivery that was due is in exactly one of these. */
 struct delivery_outcomes {
     uint64_t on_time, late, missed, overdue, in_flight;
+    uint64_t slow_in_flight; /* The part of `in_flight` that is older than 1 s. */
 };
 
 struct delivery_outcomes deadlines_count_outcomes(const struct world *world, uint32_t id);
+/* Counts the pending requests that are older than 1 s and twice the fastest response. */
+uint64_t deadlines_count_overdue_requests(const struct world *world, uint32_t id);
 
 static inline uint64_t deadlines_sum_failures(const struct delivery_outcomes *outcomes)
 {

@@ -26,25 +26,6 @@ struct longest_queue {
     struct failure_cause cause;
 };
 
-static int64_t request_facts_count_overdue(const struct world *world, const struct client *client)
-{
-    const uint32_t lists[] = {client->open.first, client->delayed.first};
-    /* On a long path, even a healthy request takes more than a second. */
-    uint64_t overdue_ns = FACTS_OVERDUE_NS;
-    if (client->latency.count != 0)
-        overdue_ns = max_u64(overdue_ns, 2 * client->latency.minimum);
-
-    int64_t count = 0;
-    for (size_t list = 0; list < sizeof lists / sizeof *lists; list++) {
-        for (uint32_t i = lists[list]; i != 0; i = request_at(world, i)->after) {
-            const struct request *request = request_at(world, i);
-            count +=
-                request->state != REQUEST_THINKING && world->now_ns - request->due_ns > overdue_ns;
-        }
-    }
-    return count;
-}
-
 static void request_facts_add_requests(struct request_facts *facts, const struct world *world,
                                        uint32_t id)
 {
@@ -55,7 +36,7 @@ static void request_facts_add_requests(struct request_facts *facts, const struct
     facts->failed += (int64_t)(client->refused + client->timed_out + unsent);
     facts->waiting += (int64_t)client->in_flight;
     facts->unsent += (int64_t)unsent;
-    facts->overdue += request_facts_count_overdue(world, client);
+    facts->overdue += (int64_t)deadlines_count_overdue_requests(world, id);
 }
 
 static void request_facts_add_deliveries(struct request_facts *facts, const struct world *world,

@@ -2,8 +2,9 @@
  * Counts the deliveries that a chat's refused or disconnected users would have caused.
  *
  * Such a user is "absent" from its failed attempt or its disconnect until it has a connection
- * again. Meanwhile it would have sent at the configured rate to the members of its room who have
- * arrived. The count is the integral of that rate, so it needs no events and changes no run.
+ * again. So is a user whose next message waits for an acknowledgment (resend=yes). Meanwhile it
+ * would have sent at the configured rate to the members of its room who have arrived. The count is
+ * the integral of that rate, so it needs no events and changes no run.
  */
 #ifndef SIM_CLIENT_UNSENT_DELIVERIES_H
 #define SIM_CLIENT_UNSENT_DELIVERIES_H

@@ -13,6 +13,7 @@
 #include "sim/net/tcp/tcp_reachability.h"
 #include "sim/net/failure_cause.h"
 #include "sim/rabbitmq/broker.h"
+#include "sim/rabbitmq/message_waits.h"
 
 #define BODY_BYTES 100u
 #define POLL_NS    (100 * MS_NS) /* retry.backoff.ms, while the producer has records. */
@@ -117,6 +118,9 @@ static void handle_producer_result(const struct sender *sender, struct producer_
     bool expired = result->error == PRODUCER_EXPIRED || result->error == PRODUCER_NO_METADATA;
     unsigned refusal = result->error == 0 ? 0 : expired ? REFUSED_TIMED_OUT : REFUSED_ERROR;
     for (struct producer_record record; producer_pop(sender, result, &record);) {
+        if (record.tag == 0 && refusal == 0)
+            message_waits_record_delay(sender->world, record.write, record.since_ns);
+
         if (record.tag != 0)
             publication_end((const struct publisher_context *)sender, record.tag, result->broker,
                             refusal);
@@ -125,6 +129,23 @@ static void handle_producer_result(const struct sender *sender, struct producer_
         else
             ledger_end(sender->world, record.write, expired ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
     }
+}
+
+uint64_t publishers_count_slow(const struct world *world, const struct publishers *publishers)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < publishers->publishers.count; i++) {
+        const struct producer *producer = &publisher_at(world, publishers, i)->producer;
+        for (uint32_t index = producer->by_age.first; index != 0;) {
+            const struct producer_record *record =
+                rows_at(&world->region, &producer->records, sizeof *record, index);
+            if (world->now_ns - record->since_ns <= SLOW_MESSAGE_NS)
+                break;
+            count += record->tag == 0;
+            index = record->newer;
+        }
+    }
+    return count;
 }
 
 static void kafka_send_waiting(const struct publisher_context *c)

@@ -84,6 +84,22 @@ void message_waits_record_stop(struct world *world, uint64_t write)
         message_mark_slow(world, message);
 }
 
+void message_waits_record_delay(struct world *world, uint64_t write, uint64_t sent_ns)
+{
+    if (world->now_ns - sent_ns <= SLOW_MESSAGE_NS)
+        return;
+
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message != NULL && message->copies != 0)
+        message_mark_slow(world, message);
+}
+
+bool message_waits_is_old(const struct world *world, uint64_t write)
+{
+    const struct tracked_message *message = find_tracked_message(world, write);
+    return message != NULL && message_is_old(world, message);
+}
+
 uint64_t message_waits_count_slow(const struct world *world)
 {
     const struct message_tracking_root *root = message_tracking_root(world);

@@ -15,6 +15,9 @@
 void message_waits_record_start(struct world *world, uint32_t group, uint64_t write);
 /* The thread has finished with the message, or given it up. */
 void message_waits_record_stop(struct world *world, uint64_t write);
+/* A broker has acknowledged a message that was in a producer's buffer since `sent_ns`. */
+void message_waits_record_delay(struct world *world, uint64_t write, uint64_t sent_ns);
+bool message_waits_is_old(const struct world *world, uint64_t write);
 /* Includes the messages that are still waiting. It reads at most about 10 s of messages. */
 uint64_t message_waits_count_slow(const struct world *world);
 

@@ -37,6 +37,13 @@ uint32_t queue_find_dead_broker(const struct world *world, uint32_t id)
     return publishers_find_dead_broker(world, id, &publish_state_of(world, id)->publishers);
 }
 
+uint64_t queue_count_slow(const struct world *world, uint32_t id)
+{
+    if (runs_of(world, id)->queue == 0)
+        return 0;
+    return publishers_count_slow(world, &publish_state_of(world, id)->publishers);
+}
+
 static uint32_t table_of(const struct world *world, const struct route_step *step)
 {
     if (step->type != STEP_PUBLISH || step->key.type == TERM_ABSENT)

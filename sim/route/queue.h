@@ -9,5 +9,7 @@
 void queue_mark_event_tables(struct world *world);
 /* Returns the broker to which a server's unconfirmed messages go in vain, or 0. */
 uint32_t queue_find_dead_broker(const struct world *world, uint32_t id);
+/* Counts the messages that have waited in a server's Kafka producers for over 10 s. */
+uint64_t queue_count_slow(const struct world *world, uint32_t id);
 
 #endif

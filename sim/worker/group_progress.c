@@ -1,5 +1,7 @@
 /* Measures a Kafka consumer group's actual progress, which its committed offsets do not show. */
+#include "sim/engine/minmax.h"
 #include "sim/kafka/broker.h"
+#include "sim/rabbitmq/message_waits.h"
 #include "sim/worker/worker.h"
 
 /* Returns the next running worker of the same consumer group, or 0 at the end. */
@@ -41,6 +43,46 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
     }
     bool earliest = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST;
     return backlog + kafka_broker_lag(world, broker, group, earliest, &polled);
+}
+
+/* A backlog is the end of the log, so this takes away the records of the last 10 s. */
+static uint64_t group_count_slow(const struct world *world, uint32_t id, uint32_t broker)
+{
+    uint64_t count = group_backlog(world, id, broker);
+    const uint64_t partitions = parameter_get(world, broker, KAFKA_BROKER_PARTITIONS);
+    for (uint32_t partition = 1; count != 0 && partition <= partitions; partition++) {
+        const uint32_t leader = kafka_broker_best_replica_of(world, broker, partition);
+        if (leader == 0)
+            continue;
+
+        const struct replica *log = replica_at(world, kafka_broker_of(world, leader), partition);
+        for (uint64_t at = log->high_watermark; count != 0 && at > log->start; at--, count--)
+            if (message_waits_is_old(world,
+                                     log_record(world, replica_record(world, log, at - 1))->write))
+                break;
+    }
+    return count;
+}
+
+uint64_t groups_count_left_behind(const struct world *world, uint32_t broker)
+{
+    uint64_t min = UINT64_MAX, max = 0;
+    uint32_t group = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;) {
+        const struct worker *worker = worker_of(world, id);
+        if (worker->is_kafka == 0 || worker->reader.group == 0 || worker->reader.group == group)
+            continue;
+        const uint32_t from = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
+        if (from == 0 || component_at(world, from)->kind != KIND_KAFKA ||
+            kafka_broker_next(world, from, 0) != broker)
+            continue;
+
+        const uint64_t count = group_count_slow(world, id, broker);
+        min = min_u64(min, count);
+        max = max_u64(max, count);
+        group = worker->reader.group;
+    }
+    return max - min_u64(min, max);
 }
 
 /* --- skipped records -------------------------------------------------------------------------- */

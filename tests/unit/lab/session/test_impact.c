@@ -100,6 +100,7 @@ static void audit_record(void *user, struct world *world, const struct record *r
         audit->counts.wrong += marks->applied++ != 0;
         break;
     case TRACE_QUEUED:
+    case TRACE_LOG_APPENDED:
         *began_ns = record->time_ns;
         break;
     case TRACE_WORK_BEGAN:
@@ -195,12 +196,31 @@ static void run_store(struct world *world, struct dice *dice, struct audit *audi
     check_downtime(world, audit);
 }
 
+/* Commits survive every fault but the loss of the disk. */
+static void run_database(struct world *world, struct dice *dice, struct audit *audit)
+{
+    say(world, "add %s db on a", draw(dice, 2) ? "mysql" : "postgres");
+    say(world, "add client orders on users-1 to=db op=insert rate=50/s timeout=3s");
+    run_more_ms(world, 2000 + draw(dice, 2000));
+    strike(world, draw(dice, FAULT_TYPES), "db", "a", 2000 + draw(dice, 3000));
+    run_more_ms(world, 8000);
+    assert_int_equal(impact_read(world).lost, 0);
+
+    say(world, "destroy a\nset orders rate=0/s");
+    run_more_ms(world, 4000);
+    for (uint64_t i = 0; i < MAX_NUMBERS; i++)
+        audit->counts.lost += audit->marks[i].is_acked;
+}
+
 static void run_queue(struct world *world, struct dice *dice, struct audit *audit)
 {
-    say(world, "add rabbitmq mq on a\nadd worker mail on b from=mq work=%ums threads=1 prefetch=5",
-        20 + draw(dice, 100));
-    say(world, "add client orders on users-1 to=mq op=publish confirms=yes rate=20/s");
-    run_more_ms(world, 2000 + draw(dice, 2000));
+    const bool is_kafka = draw(dice, 2);
+    say(world, "add %s mq on a\nadd worker mail on b from=mq work=%ums threads=1 %s",
+        is_kafka ? "kafka" : "rabbitmq", 20 + draw(dice, 100),
+        is_kafka ? "session-timeout=6s auto-offset-reset=earliest" : "prefetch=5");
+    say(world, "add client orders on users-1 to=mq rate=20/s start=5s %s",
+        is_kafka ? "op=produce" : "op=publish confirms=yes");
+    run_more_ms(world, 7000 + draw(dice, 2000));
     const enum fault fault = draw(dice, FAULT_TYPES);
     for (uint64_t i = 0; fault != FAULT_PAUSE && i < MAX_NUMBERS; i++)
         audit->marks[i].is_running = false;
@@ -241,11 +261,11 @@ static void run_chat(struct world *world, struct dice *dice, struct audit *audit
 
 static void random_systems_agree_with_their_traces(void **state)
 {
-    static void (*const systems[])(struct world *, struct dice *,
-                                   struct audit *) = {run_shop, run_store, run_queue, run_chat};
+    static void (*const systems[])(struct world *, struct dice *, struct audit *) = {
+        run_shop, run_store, run_queue, run_chat, run_database};
     static struct audit audit;
     const char *setting = getenv("OUTAGE_STATES");
-    const uint64_t count = setting ? strtoull(setting, NULL, 10) : 20;
+    const uint64_t count = setting ? strtoull(setting, NULL, 10) : 30;
     uint64_t totals[IMPACT_FIGURES] = {0};
     (void)state;
 
@@ -254,7 +274,7 @@ static void random_systems_agree_with_their_traces(void **state)
         struct world *world = open_hosts();
         memset(&audit, 0, sizeof audit);
         trace_listen(world, audit_record, &audit);
-        systems[seed % 4](world, &dice, &audit);
+        systems[seed % 5](world, &dice, &audit);
 
         const struct impact impact = impact_read(world);
         for (enum impact_figure figure = 0; figure < IMPACT_DOWNTIME; figure++) {
@@ -288,6 +308,7 @@ static void an_expired_session_is_no_logout(void **state)
         say(world, "set users rate=20/s");
         assert_int_equal(impact_at(world, 80000).logged_out, 0);
         same(world, "users.logged_out", 10);
+        same(world, "world.downtime", 0);
 
         strike(world, FAULT_KILL, i == 0 ? "web" : "cache", NULL, 1000);
         const struct impact impact = impact_at(world, 95000);
@@ -337,6 +358,87 @@ static void a_lost_message_is_not_slow_too(void **state)
     }
 }
 
+/* Each system has no failure and no outage, but something hangs when it is read at 40 s. */
+static void what_still_waits_is_slow(void **state)
+{
+#define STEADY " rate=10/s arrival=constant start=5s"
+    static const struct {
+        const char *system, *fault;
+        uint64_t slow;
+    } rows[] = {
+        /* The requests from 10 s to 39 s. */
+        {"add server web on a\nadd server other on b\nadd client calm on users-1 to=other" STEADY
+         "\nadd client users on users-1 to=web timeout=60s" STEADY,
+         "pause web", 290},
+        {"add server web on a websocket=yes\nadd server other on b websocket=yes\n"
+         "add client calm on users-1 to=other op=ws connections=5 send=5/s\n"
+         "add client users on users-1 to=web op=ws connections=1 send=10/s timeout=32s",
+         "pause web", 285},
+        /* The messages from 10 s to 30 s. */
+        {"add kafka log on a\nadd worker mail on b from=log\nadd worker audit on c from=log\n"
+         "add client users on users-1 to=log" STEADY,
+         "kill audit", 200},
+        {"add kafka log on a\nroute order \"publish log orders\"\nadd server web on b route=order\n"
+         "add worker mail on c from=log\nadd client users on users-1 to=web" STEADY,
+         "kill log", 200}};
+    (void)state;
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct world *world = open_hosts();
+        say(world, "%s", rows[i].system);
+        assert_int_equal(impact_at(world, 10000).slow, 0);
+        say(world, "%s", rows[i].fault);
+        const struct impact impact = impact_at(world, 40000);
+        assert_in_range(impact.slow, rows[i].slow - 6, rows[i].slow + 6);
+        assert_int_equal(impact.lost + impact.failed, 0);
+
+        if (strcmp(rows[i].fault, "kill log") == 0) {
+            say(world, "start log");
+            assert_in_range(impact_at(world, 70000).slow, 250, 400);
+        }
+        plain_close(world);
+    }
+}
+
+/* Ten users miss 18 of their turns, each of which would have reached ten recipients. */
+static void sends_that_resend_holds_back_have_failed(void **state)
+{
+    struct world *world = open_hosts();
+    (void)state;
+    say(world,
+        "add mysql db on b\nadd table messages on db\n"
+        "route send \"insert messages id catch duplicate-key return repeated\"\n"
+        "add server chat on a websocket=yes route=send history=messages\n"
+        "add client users on users-1 to=chat op=ws connections=10 room=10 send=1/s resend=yes");
+    assert_int_equal(impact_at(world, 10000).failed, 0);
+    strike(world, FAULT_PAUSE, "db", NULL, 20000);
+    const uint64_t failed = impact_at(world, 35000).failed;
+    assert_in_range(failed, 1800, 1900);
+    assert_int_equal(impact_at(world, 40000).failed, failed);
+    plain_close(world);
+}
+
+static void the_duplicates_of_different_clients_add_up(void **state)
+{
+    struct world *world = open_hosts();
+    (void)state;
+    say(world, "add store cache on a\nadd rabbitmq mq on b\n"
+               "add worker mail on c from=mq threads=3 work=1s\n"
+               "add client likes on users-1 to=cache op=incr retry=1 count=5 start=3s\n"
+               "add client orders on users-1 to=mq confirms=yes count=3 start=3s");
+    plain_run_ms(world, 2900);
+    say(world, "pause cache");
+    plain_run_ms(world, 3500);
+    say(world, "cut c -> b"); /* The worker's acknowledgments are lost. */
+    plain_run_ms(world, 4500);
+    say(world, "resume cache\npower-cut c\nheal all\nkill mq\nstart mq\npower-on c");
+
+    assert_int_equal(impact_at(world, 40000).wrong, 5 + 3);
+    same(world, "likes.duplicated", 5);
+    same(world, "orders.done_twice", 3);
+    plain_close(world);
+}
+
 static void a_row_whose_event_was_lost_counts_once(void **state)
 {
     struct world *world = open_hosts();
@@ -382,6 +484,9 @@ int main(void)
         cmocka_unit_test(an_expired_session_is_no_logout),
         cmocka_unit_test(only_users_who_have_arrived_count),
         cmocka_unit_test(a_lost_message_is_not_slow_too),
+        cmocka_unit_test(what_still_waits_is_slow),
+        cmocka_unit_test(sends_that_resend_holds_back_have_failed),
+        cmocka_unit_test(the_duplicates_of_different_clients_add_up),
         cmocka_unit_test(a_row_whose_event_was_lost_counts_once),
         cmocka_unit_test(a_span_has_its_own_harm_and_line),
     };
