@@ -76,6 +76,10 @@ static void accept_connections(struct sockets *sockets, uint32_t port_index)
         while (connection_of(sockets, number))
             number++;
         struct stream *stream = stream_accept(&sockets->ports[port_index], number, &(uint16_t){0});
+        /* Without descriptors, a connection would stay in the queue and wake the loop forever. */
+        if (!stream && stream_lacks_descriptors() &&
+            stream_port_reject(&sockets->ports[port_index]))
+            continue;
         if (!stream)
             return;
         if (number > SOCKETS_MAX) {
