@@ -2,6 +2,7 @@
 #include "lab/session/share/placeholders.h"
 
 #include <assert.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,7 +20,15 @@
 #define SHARD_ATTEMPTS_MAX 1000u
 
 /* One hash table holds all of these sets. The first three ignore case. */
-enum word_set { SET_NAME_WORDS, SET_KEYWORDS, SET_SCRIPTS, SET_WORDS, SET_KEYS, SET_MASKED_KEYS };
+enum word_set {
+    SET_NAME_WORDS,
+    SET_KEYWORDS,
+    SET_SCRIPTS,
+    SET_WORDS,
+    SET_KEYS,
+    SET_MASKED_KEYS,
+    SET_SCORES
+};
 enum word_shape { SHAPE_LETTERS, SHAPE_NUMBER, SHAPE_LEADING_ZERO, SHAPES };
 
 struct word_entry {
@@ -33,6 +42,8 @@ struct placeholders {
     uint64_t counters[SHAPES][LENGTH_BUCKETS];
     char (*scripts)[SHA1_HEX_BYTES];
     size_t script_count;
+    double *scores; /* Their magnitudes, in the order in which they were first seen. */
+    size_t score_count;
     struct cluster_master_info shards[SHARDS_MAX];
     unsigned shard_count;
 };
@@ -125,6 +136,7 @@ void placeholders_free(struct placeholders *table)
 {
     free(table->entries);
     free(table->scripts);
+    free(table->scores);
     free(table);
 }
 
@@ -275,6 +287,49 @@ void mask_value(struct placeholders *table, char *at, size_t bytes)
         mask_name(table, at, bytes);
     else
         mask_word(table, at, bytes);
+}
+
+/* --- Scores ----------------------------------------------------------------------------------- */
+
+void mask_score(struct placeholders *table, char *at, size_t bytes)
+{
+    char *digits = at + strspn(at, "(+-"), *end;
+    const double score = strtod(digits, &end);
+    if (end != at + bytes || !isfinite(score)) {
+        if (!placeholders_is_keyword(table, digits, (size_t)(at + bytes - digits)))
+            mask_value(table, at, bytes);
+        return;
+    }
+
+    const struct word_entry entry = word_entry_of(SET_SCORES, (const char *)&score, sizeof score);
+    uint64_t rank = word_slot(table, entry)->number;
+    if (rank == 0 && score != 0) {
+        if ((table->score_count & (table->score_count + 1)) == 0)
+            table->scores = xrealloc(table->scores, (table->score_count + 1) * 2 * sizeof score);
+        table->scores[table->score_count++] = score;
+        word_put(table, entry, 1);
+    }
+    for (char *next = end; next > digits; rank /= 10)
+        *--next = (char)('0' + rank % 10);
+    if (rank != 0)
+        memset(digits, '9', (size_t)(end - digits));
+}
+
+static int compare_scores(const void *left, const void *right)
+{
+    const double a = *(const double *)left, b = *(const double *)right;
+    return (a > b) - (a < b);
+}
+
+bool placeholders_rank_scores(struct placeholders *table)
+{
+    if (table->score_count == 0)
+        return false;
+    qsort(table->scores, table->score_count, sizeof *table->scores, compare_scores);
+    for (size_t i = 0; i < table->score_count; i++)
+        word_put(table, word_entry_of(SET_SCORES, (const char *)&table->scores[i], sizeof(double)),
+                 i + 1);
+    return true;
 }
 
 /* --- Scripts ---------------------------------------------------------------------------------- */

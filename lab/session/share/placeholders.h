@@ -25,6 +25,11 @@ void mask_key(struct placeholders *table, char *at, size_t bytes);
 /* Masks a value that could be a name in the same way, and any other value as a whole. */
 void mask_value(struct placeholders *table, char *at, size_t bytes);
 
+/* Replaces a score, or a bound of scores, with its rank, so that sorted sets keep their order. The
+ * ranks need all scores, so everything is masked again if placeholders_rank_scores returns true. */
+void mask_score(struct placeholders *table, char *at, size_t bytes);
+bool placeholders_rank_scores(struct placeholders *table);
+
 /* Records that the script with the first SHA-1 now has the second. Both are 40 digits long. */
 void placeholders_add_sha1(struct placeholders *table, const char *original, const char *masked);
 void mask_sha1(struct placeholders *table, char *at, size_t bytes);

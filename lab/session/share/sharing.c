@@ -241,6 +241,10 @@ struct session *session_for_export(struct session *session, bool no_values, stru
                                       .arena_bytes = session->options.arena_bytes,
                                       .tape_bytes = session->options.tape_bytes};
     bool written = run_write(session, script.placeholders, line_keep, &script);
+    if (written && placeholders_rank_scores(script.placeholders)) {
+        text_clear(&script.text);
+        written = run_write(session, script.placeholders, line_keep, &script);
+    }
     placeholders_free(script.placeholders);
     struct session *other =
         written ? session_open(script.text.at, script.text.used, &options, error) : NULL;

@@ -56,8 +56,9 @@ static bool is_leading_option(const struct string *argv, uint32_t i)
 /* The data after these options can look like a number. */
 static bool follows_data_option(const struct string *argv, uint32_t i)
 {
-    static const char *const options[] = {"MATCH", "PREFIX", "PATTERN",    "FROMMEMBER", "BY",
-                                          "STORE", "USER",   "FROMLONLAT", "STOREDIST",  NULL};
+    static const char *const options[] = {"MATCH",     "PREFIX",    "PATTERN",       "FROMMEMBER",
+                                          "BY",        "STORE",     "USER",          "FROMLONLAT",
+                                          "STOREDIST", "AUTH-PASS", "SENTINEL-PASS", NULL};
     return is_any_of(argv[i - 1], options) || (i > 2 && string_is(argv[i - 2], "FROMLONLAT"));
 }
 
@@ -83,6 +84,8 @@ static void classify_arguments(const struct string *argv, uint32_t argc, char *r
         else if (follows_data_option(argv, i))
             roles[i] = 'd';
         is_lexical |= roles[i] == 'n' && string_is(argv[i], "BYLEX");
+        if (roles[i] == 'n' && i > 3 && string_is(argv[i], "BYSCORE"))
+            memset(roles + 2 + string_is(argv[0], "ZRANGESTORE"), 'z', 2);
     }
     for (uint32_t i = 2; i < argc && is_lexical; i++)
         if (argv[i].at[0] == '(' || argv[i].at[0] == '[')
@@ -93,17 +96,11 @@ static void classify_arguments(const struct string *argv, uint32_t argc, char *r
 
 /* --- Masking ---------------------------------------------------------------------------------- */
 
-/* Matches numbers, score bounds, stream IDs, addresses, and the types of BITFIELD. */
-static bool is_numeric_syntax(struct string word)
+/* Matches numbers, stream IDs and addresses. */
+static bool is_numeric_syntax(const char *at, size_t bytes)
 {
-    const size_t prefix = word.bytes > 1 && strchr("(#iu", word.at[0]);
-    const size_t digits_end = prefix + strspn(word.at + prefix, "0123456789.:+-*$>=~");
-    const char *rest = word.at + digits_end;
-    if (word.bytes > sizeof "18446744073709551615-18446744073709551615")
-        return false;
-    if (digits_end > prefix && (*rest == 'e' || *rest == 'E'))
-        rest += 1 + strspn(rest + 1, "0123456789+-");
-    return rest == word.at + word.bytes || string_is(string_of(rest), "inf");
+    return bytes <= sizeof "18446744073709551615-18446744073709551615" &&
+           strspn(at, "(0123456789.:+-*$>=~") == bytes;
 }
 
 static bool is_redis_setting(struct string word)
@@ -113,35 +110,18 @@ static bool is_redis_setting(struct string word)
 
 static void mask_argument_as(struct placeholders *table, char role, char *at, uint32_t bytes)
 {
-    switch (role) {
-    case 'p':
-        return;
-    case 'K':
-        mask_key(table, at, bytes);
-        return;
-    case 'k':
-        mask_name(table, at, bytes);
-        return;
-    case 'v':
-        mask_value(table, at, bytes);
-        return;
-    case 'x':
+    static void (*const maskers[128])(struct placeholders *, char *, size_t) = {
+        ['K'] = mask_key,    ['k'] = mask_name, ['v'] = mask_value,          ['z'] = mask_score,
+        ['s'] = mask_script, ['h'] = mask_sha1, ['a'] = mask_script_argument};
+    if (maskers[(unsigned char)role])
+        maskers[(unsigned char)role](table, at, bytes);
+    else if (role == 'x')
         mask_value(table, at + 1, bytes - 1);
-        return;
-    case 's':
-        mask_script(table, at, bytes);
-        return;
-    case 'h':
-        mask_sha1(table, at, bytes);
-        return;
-    case 'a':
-        mask_script_argument(table, at, bytes);
-        return;
-    default:
-        if (!placeholders_is_keyword(table, at, bytes) &&
-            (role != 'n' || !is_numeric_syntax((struct string){at, bytes})))
-            mask_value(table, at, bytes);
-    }
+    else if (role == 'i' && (!strchr("iu", at[0]) || bytes > strlen("i64")))
+        mask_script_argument(table, at + (at[0] == '#'), bytes - (at[0] == '#'));
+    else if (((role == 'n' && !is_numeric_syntax(at, bytes)) || role == 'd' || role == 'c') &&
+             !placeholders_is_keyword(table, at, bytes))
+        mask_value(table, at, bytes);
 }
 
 /* The arguments point into `buffer`. */
