@@ -27,7 +27,7 @@ CACHED = ITEMS.replace("Item item", '@Cacheable("items") public Item item')
 PAY = "@RestController class Pay { RestTemplate http; void pay() { http.postForObject(url); } }\n"
 WEB = "@RestController class Web {}\n"
 FACTORY = "class Config { @Bean Object redis() { return new LettuceConnectionFactory(server, client.build()); } }\n"
-HANDLER = "class Fallback { public CacheErrorHandler errorHandler() { return new LoggingCacheErrorHandler(); } }\n"
+HANDLER = "class Fallback implements CachingConfigurer { public CacheErrorHandler errorHandler() { return new LoggingCacheErrorHandler(); } }\n"
 STOMP = """@EnableWebSocketMessageBroker class Chat {
     void registerStompEndpoints(StompEndpointRegistry r) { r.addEndpoint("/talk"); }
     void configureMessageBroker(MessageBrokerRegistry r) { r.enableSimpleBroker("/topic"); }
@@ -260,7 +260,7 @@ class Fixes(unittest.TestCase):
         work = (ROOT / "lessons/15-cache-dies/en.md").read_text().partition("## work")[2].partition("\n- ")[0]
         project.change = "\n".join(line for line in work.splitlines() if not line.startswith("#"))
         project.copy_properties()
-        project.files[CODE] += "class Fallback {\n" + project.quote(r"(?s)```java.*?\n(.*?)```") + "}"
+        project.files[CODE] += "class Fallback implements CachingConfigurer {\n" + project.quote(r"(?s)```java.*?\n(.*?)```") + "}"
         project.check()
 
     def test_circuit_breaker(self):

@@ -269,7 +269,7 @@ server.tomcat.accept-count=5
 """ + "".join(f"spring.datasource.hikari.{key}={value}\n" for key, value in {
     "maximum-pool-size": 5, "minimum-idle": 2, "connection-timeout": 3000, "idle-timeout": 60000, "max-lifetime": 600000,
     "keepalive-time": 60000, "validation-timeout": 1000, "leak-detection-threshold": 5000}.items())
-SPRING_SOURCE = """class Shop { KafkaTemplate<String, String> kafka; RestTemplate http; StringRedisTemplate redis;
+SPRING_SOURCE = """class Shop implements CachingConfigurer { KafkaTemplate<String, String> kafka; RestTemplate http; StringRedisTemplate redis;
     @Cacheable String find() { return http.getForObject(url, String.class); } CacheErrorHandler errors;
     void options() { SocketOptions.builder().keepAlive(KeepAliveOptions.builder().enable().idle(Duration.ofSeconds(5))
         .interval(Duration.ofSeconds(5)).count(3)); b.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS); }

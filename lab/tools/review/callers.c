@@ -13,6 +13,15 @@ static const char *address_of(const struct review *review, uint32_t caller, uint
         if (review_fact(review, caller, FACT_CALL, review_name(review, id)) &&
             review_calls(review, id, target))
             return review_name(review, id);
+
+    /* With a ReadFrom, the client of a master also calls its replicas. */
+    const struct world *world = review->search->world;
+    if (component_at(world, target)->kind == KIND_STORE &&
+        !review_fact(review, caller, FACT_CALL, review_name(review, target))) {
+        const char *master = parameter_text_by_name(world, target, "replicaof");
+        if (review_fact(review, caller, FACT_CALL, master))
+            return master;
+    }
     return review_name(review, target);
 }
 

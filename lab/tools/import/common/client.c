@@ -41,8 +41,15 @@ void import_client_as(struct import *import, const char *name, const char *machi
                   import->world);
     }
     const char *comment_prefix = import->with_client ? "" : "#   ";
-    fprintf(import->world, "%smachine %s\n%sadd client %s on %s %s\n", comment_prefix, machine,
-            comment_prefix, name, machine, parameters);
+    fprintf(import->world, "%smachine %s\n%sadd client %s on %s %s%s\n", comment_prefix, machine,
+            comment_prefix, name, machine, parameters, import->needs_replicas ? " start=10s" : "");
+    if (import->needs_replicas)
+        import_assume_setting(import, "start", "%s",
+                              tr(import->language,
+                                 "start=10s: users arrive once the Redis replicas have "
+                                 "synchronized, because the app reads only from replicas.",
+                                 "start=10s: 앱이 레플리카에서만 읽으므로 사용자는 Redis "
+                                 "레플리카의 동기화가 끝난 뒤에 접속합니다."));
     if (!strstr(parameters, "op=http"))
         return;
     /* With the defaults, slow responses would fail in the client rather than in the system. */

@@ -31,6 +31,7 @@ struct import {
     bool is_typed;         /* The text is a command line that was typed after `outage import`. */
     /* With --with-client, the world gets a real client rather than a commented-out one. */
     bool with_client;
+    bool needs_replicas; /* An app cannot read until a Redis replica has synchronized. */
     enum language language;
     /* Receives the world's lines, which are shown only if the import finishes without errors. */
     FILE *world;

@@ -189,7 +189,8 @@ static void write_call_timeouts(struct compose *compose, const struct compose_se
 }
 
 /* Appends the step with which each route of a gateway calls its own Redis, if it does. Spring's
- * RedisRateLimiter lets a request pass when its script fails. */
+ * RedisRateLimiter lets a request pass when its script fails. Its counters are not the users' data,
+ * so the step is an `expire`, which goes to the master but cannot count as a lost write. */
 static void gateway_redis_step_append(struct compose *compose,
                                       const struct compose_service *service, struct calls *calls,
                                       struct text *step)
@@ -205,7 +206,7 @@ static void gateway_redis_step_append(struct compose *compose,
         const bool is_required = calls_has_redis_commands(compose, service, redis);
         if (!is_required && !has_limiter)
             continue;
-        text_add(step, is_required ? "get " : "incr ");
+        text_add(step, is_required ? "get " : "expire ");
         backend_names_append(compose, service, index, step);
         text_add(step, is_required ? " k:user; " : " rate:user ttl=1s catch error; ");
         calls->route_redis = (int)index;
@@ -288,7 +289,9 @@ static int startup_redis_find(struct compose *compose, const struct compose_serv
     for (uint32_t i = 0; cause.file && i < service->use_count; i++) {
         const uint32_t index = compose_call_target(compose, service->uses[i].service);
         if (compose->services[index].type == PART_STORE &&
-            compose->services[index].component_count > 0 && (redis < 0 || (int)index == bus))
+            compose->services[index].component_count > 0 &&
+            (redis < 0 || (int)index == bus ||
+             redis_roles(compose, service, &compose->services[index]) == ROLE_BUS))
             redis = (int)index;
     }
     if (redis < 0)

@@ -115,7 +115,7 @@ static enum dependency_role dependency_role(const struct compose *compose,
     const unsigned roles = redis_roles(compose, service, dependency);
     if ((roles & ROLE_CACHE) && is_cache(service, dependency, use_flags))
         return DEPENDENCY_CACHE;
-    return roles != 0 ? DEPENDENCY_CALL : DEPENDENCY_UNUSED;
+    return roles != 0 && roles != ROLE_BUS ? DEPENDENCY_CALL : DEPENDENCY_UNUSED;
 }
 
 static void call_add(struct compose *compose, const struct compose_service *service,
@@ -202,8 +202,7 @@ static void cache_replace_with_call(struct compose *compose, const struct compos
 {
     const struct compose_service *cache = &compose->services[calls->cache];
     call_add(compose, service, calls, (uint32_t)calls->cache);
-    if (spring_feature(service, FEATURE_CACHE_HANDLER).file &&
-        !calls_has_redis_commands(compose, service, cache))
+    if (spring_handles_cache_errors(service) && !calls_has_redis_commands(compose, service, cache))
         calls->optional = calls->cache;
     calls->cache = -1;
     if (service->spring)

@@ -82,6 +82,28 @@ bool spring_uses_jedis(const struct compose_service *service)
              (spring_depends_on(service, "exclu") && spring_depends_on(service, "lettuce"))));
 }
 
+bool spring_handles_cache_errors(const struct compose_service *service)
+{
+    struct source_line cause = spring_feature(service, FEATURE_CACHE_RETHROW);
+    const struct source_line handler = spring_feature(service, FEATURE_CACHE_HANDLER);
+    const char *note = tr(
+        service->import->language,
+        "%s:%u: This CacheErrorHandler rethrows, so a cache error fails the request.",
+        "%s:%u: 이 CacheErrorHandler는 예외를 다시 던지므로 캐시 에러가 나면 요청이 실패합니다.");
+    if (!spring_feature(service, FEATURE_CACHING_CONFIGURER).file) {
+        cause = handler;
+        note = tr(service->import->language,
+                  "%s:%u: Spring ignores this CacheErrorHandler, because no CachingConfigurer "
+                  "returns it.",
+                  "%s:%u: 이 CacheErrorHandler는 CachingConfigurer에 등록되지 않아 Spring이 "
+                  "사용하지 않습니다.");
+    }
+    if (cause.file)
+        import_assume(service->import, note, import_short_path(service->import, cause.file),
+                      cause.line);
+    return handler.file && !cause.file;
+}
+
 /* Returns the value of lettuce.read-from for the name of a ReadFrom, or NULL. As in Spring Boot,
  * only letters count, so this also accepts the constants. */
 static const char *read_from_value(const char *name)
@@ -144,6 +166,7 @@ static bool read_from_import(struct compose *compose, const struct compose_servi
     if (!has_topology)
         return true;
     component_settings_try(settings, "lettuce.read-from", value ? value : "upstream");
+    compose->import->needs_replicas |= value && list_has("replica any-replica", value);
     import_fact(compose->import, "lettuce.read-from", NULL, source, "%s",
                 call ? "ReadFrom" : READ_FROM_KEY);
     return true;

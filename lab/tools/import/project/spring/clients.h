@@ -21,6 +21,9 @@ void spring_broker_import(struct compose *compose, const struct compose_service 
                           struct component_settings *settings, int broker, bool has_calls);
 bool spring_uses_jedis(const struct compose_service *service);
 bool spring_keeps_sessions_in_redis(const struct compose_service *service);
+/* Returns true if a CacheErrorHandler turns errors into misses. Otherwise, a comment says why the
+ * app's handler does not. */
+bool spring_handles_cache_errors(const struct compose_service *service);
 /* Returns true if a gateway has the RequestRateLimiter filter. */
 bool spring_limits_rate_in_redis(const struct compose_service *service);
 

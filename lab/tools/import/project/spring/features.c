@@ -5,6 +5,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/tools/import/common/plan.h"
+#include "lab/tools/import/project/source/scope.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 #include "lab/tools/import/project/spring/expiry.h"
 #include "lab/tools/import/project/spring/heartbeats.h"
@@ -30,6 +31,7 @@ static const struct {
 } marks[] = {
     {"@Cacheable", FEATURE_CACHEABLE, MARKER_ANYWHERE},
     {"CacheErrorHandler", FEATURE_CACHE_HANDLER, MARKER_ANYWHERE},
+    {"CachingConfigurer CacheInterceptor", FEATURE_CACHING_CONFIGURER, MARKER_ANYWHERE},
     {"RedisTemplate", FEATURE_REDIS_TEMPLATE, MARKER_USED},
     {"@RedisHash", FEATURE_REDIS_HASH, MARKER_ANYWHERE},
     {"RedissonClient", FEATURE_REDISSON, MARKER_USED},
@@ -241,6 +243,27 @@ static void thread_pools_read(struct mentions *mentions, const struct source_fil
     pool_mention_add(mentions, file, FEATURE_STOMP_OUTBOUND, call, &pool);
 }
 
+/* A miss is followed by a put, so a handler must swallow the errors of both. Lettuce reports a
+ * lost server as a timeout, so a handler that throws must at least test for that. */
+static void cache_handler_read(struct mentions *mentions, const struct source_file *file)
+{
+    static const char *const names[] = {"handleCacheGetError", "handleCachePutError"};
+    if (!strstr(file->code, "CacheErrorHandler"))
+        return;
+
+    const uint32_t simple = token_find(file, 1, file->end, "SimpleCacheErrorHandler");
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        const struct source_scope method =
+            scope_method_at(file, token_find(file, 1, file->end, names[i]));
+        uint32_t rethrow = simple;
+        if (method.body != 0)
+            rethrow = token_find(file, method.body, method.end, simple ? "throw super" : "throw");
+        if (rethrow != 0 && !token_find(file, method.body, method.end,
+                                        "QueryTimeout* RedisCommandTimeout* DataAccessException"))
+            mention_add(mentions, file, FEATURE_CACHE_RETHROW, token_at(file, rethrow)->start);
+    }
+}
+
 /* Records a WebSocket endpoint, with its path if that is a literal among the call's arguments. */
 static void chat_endpoint_read(struct mentions *mentions, const struct source_file *file,
                                const char *call)
@@ -334,6 +357,7 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
     if (http_client)
         http_client_read(mentions, &file, http_lines);
     thread_pools_read(mentions, &file);
+    cache_handler_read(mentions, &file);
     chat_features_read(mentions, &file);
     webflux_chat_read(mentions, &file);
     code_settings_read(mentions, &file);

@@ -11,6 +11,7 @@
 #include "lab/tools/import/project/spring/heartbeats.h"
 #include "lab/tools/import/project/spring/pool.h"
 #include "lab/tools/import/project/spring/stomp.h"
+#include "lab/tools/import/project/spring/clients.h"
 
 #define OTHER_SERVLET_STARTERS                                                                     \
     "starter-websocket|starter.websocket|data-rest|starter-jersey|starter-web-services"
@@ -348,7 +349,7 @@ static void spring_settings_import(struct compose *compose, const struct compose
             runtime_property_apply(compose, service, settings, property, parameter,
                                    spring_settings[i].is_duration);
     }
-    if (needs->has_cache && spring_feature(service, FEATURE_CACHE_HANDLER).file)
+    if (needs->has_cache && spring_handles_cache_errors(service))
         component_settings_try(settings, "cache_error_handler", "yes");
     if (needs->has_cache)
         expiry_import_cache_ttl(compose, service, settings);

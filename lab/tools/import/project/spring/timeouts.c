@@ -276,10 +276,16 @@ static void redis_usage_cite(struct compose *compose, const struct compose_servi
                     hash.file       ? "@RedisHash"
                     : template.file ? "RedisTemplate"
                                     : "RedissonClient");
-    else if (has_cache && !spring_feature(service, FEATURE_CACHE_HANDLER).file)
+    else if (has_cache && !spring_handles_cache_errors(service))
         import_fact(
             compose->import, FACT_CACHE_ERRORS, target, spring_feature(service, FEATURE_CACHEABLE),
-            TR("@Cacheable without a CacheErrorHandler", "CacheErrorHandler 없는 @Cacheable"));
+            "%s",
+            spring_feature(service, FEATURE_CACHE_HANDLER).file
+                ? TR("@Cacheable, whose CacheErrorHandler rethrows or is not in a "
+                     "CachingConfigurer",
+                     "CacheErrorHandler가 예외를 다시 던지거나 CachingConfigurer에 없는 @Cacheable")
+                : TR("@Cacheable without a CacheErrorHandler",
+                     "CacheErrorHandler 없는 @Cacheable"));
 }
 
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,

@@ -39,6 +39,12 @@
     "@Bean CacheManager m(" parameter ") { return RedisCacheManager.create(second); }\n"
 #define QUALIFIED MANAGER("@Qualifier(\"second\") RedisConnectionFactory second")
 
+#define HANDLER(value)                                                                             \
+    "} class B implements CachingConfigurer { CacheErrorHandler errorHandler() { return " value    \
+    "; } }"
+#define OVERRIDES(get, put)                                                                        \
+    "{ void handleCacheGetError(E e) { " get " } void handleCachePutError(E e) { " put " } }"
+
 static struct example examples[] = {
     {"a flushed cache logs nobody out",
      {CONFIG_YML, DATABASE "a.host: two\nb.host: one\n", JAVA, TWO_FACTORIES QUALIFIED "}",
@@ -162,6 +168,23 @@ static struct example examples[] = {
      "have 2 Redis addresses, but the model uses only 1",
      0},
 
+    {"requests do not call the Redis of a listener",
+     {CONFIG_YML, DATABASE "a.host: one\nb.host: two\n", JAVA,
+      TWO_FACTORIES
+      "@Bean RedisMessageListenerContainer l() { var c = new RedisMessageListenerContainer();\n"
+      "  c.setConnectionFactory(b()); c.addMessageListener(m, topic); return c; } }",
+      "compose.yaml", SERVICES("")},
+     IMPORT,
+     "calls=db calls_op=select calls_at_start=two cache=one",
+     0},
+    {"a gateway's template uses its own factory",
+     {CONFIG_YML, ROUTE "}]\na.host: r\nb.host: tokens\n", JAVA,
+      TWO_FACTORIES "@Bean StringRedisTemplate t() { return new StringRedisTemplate(b()); }\n"
+                    "StringRedisTemplate t; void filter() { t.hasKey(token); } }",
+      "compose.yaml", GATEWAY_SERVICES "  tokens: {image: redis}\n"},
+     GATEWAY IMPORT,
+     "get tokens k:user; call orders|sessions=r ",
+     0},
     {"a gateway's sessions",
      {CONFIG_YML, ROUTE "}]\nspring.data.redis: {host: r, timeout: 1s}\n", JAVA, APP "}",
       "compose.yaml", GATEWAY_SERVICES},
@@ -176,8 +199,8 @@ static struct example examples[] = {
       JAVA, APP "}", "compose.yaml", GATEWAY_SERVICES},
      BUILD("'spring-cloud-starter-gateway'") IMPORT
      "; " RUN("'run 1s' 'pause r' 'run 3s' 'expect visitors.failed == 0' 'expect "
-              "to-orders.latency_max >= 1s'"),
-     "incr r rate:user ttl=1s catch error; call orders|!No caller|!warning",
+              "to-orders.latency_max >= 1s' 'kill r' 'run 1s' 'expect world.total_lost == 0'"),
+     "expire r rate:user ttl=1s catch error; call orders|!No caller|!warning",
      0},
     {"a gateway has no route to another instance of itself",
      {CONFIG_YML, "spring.application.name: edge\n", JAVA, APP "}", "compose.yaml",
@@ -212,9 +235,33 @@ static struct example examples[] = {
      0},
     {"a handler for a cache without a database",
      {CONFIG_YML, SENTINELS "spring.data.redis.timeout: 100\n", JAVA,
-      APP CACHEABLE "CacheErrorHandler h; }"},
+      APP CACHEABLE HANDLER("new LoggingCacheErrorHandler()")},
      IMPORT "; " RUN("'run 1s' 'pause redis' 'run 2s' 'expect visitors.failed == 0'"),
      "calls_optional=yes|without misses or a time-to-live",
+     0},
+    {"a handler that logs and rethrows",
+     {CONFIG_YML, ONE_REDIS, JAVA,
+      APP CACHEABLE HANDLER("new CacheErrorHandler() " OVERRIDES("log(e);", "log(e); throw e;"))},
+     IMPORT,
+     "!cache_error_handler|This CacheErrorHandler rethrows",
+     0},
+    {"Spring's default handler",
+     {CONFIG_YML, ONE_REDIS, JAVA, APP CACHEABLE HANDLER("new SimpleCacheErrorHandler()")},
+     IMPORT,
+     "!cache_error_handler|This CacheErrorHandler rethrows",
+     0},
+    {"a handler that swallows only timeouts",
+     {CONFIG_YML, ONE_REDIS, JAVA,
+      APP CACHEABLE HANDLER("new SimpleCacheErrorHandler() " OVERRIDES(
+          "if (!(e instanceof QueryTimeoutException)) throw e;", ""))},
+     IMPORT,
+     "cache_error_handler=yes|!rethrows",
+     0},
+    {"a handler that is only a bean",
+     {CONFIG_YML, ONE_REDIS, JAVA,
+      APP CACHEABLE "@Bean CacheErrorHandler h() { return new LoggingCacheErrorHandler(); } }"},
+     IMPORT,
+     "!cache_error_handler|no CachingConfigurer returns it",
      0},
     {"a cache in the process",
      {CONFIG_YML, DATABASE "spring.cache.type: caffeine\n", JAVA, APP CACHEABLE "}"},
@@ -255,9 +302,8 @@ static struct example examples[] = {
      {CONFIG_YML, SENTINELS "spring.data.redis.timeout: 100\n", KOTLIN,
       APP "@Cacheable fun item() = 1\n@Bean fun c() = LettuceClientConfigurationBuilderCustomizer "
           "{\n it.readFrom(io.lettuce.core.ReadFrom.ANY_REPLICA) } }"},
-     IMPORT "; " RUN("'set visitors rate=0/s' 'run 15s' 'set visitors rate=20/s' 'run 2s' 'mark "
-                     "warm' 'run 1s' 'expect visitors.failed.since == 0' 'pause redis-replica' "
-                     "'run 2s' 'expect visitors.failed.since > 20'"),
+     IMPORT "; " RUN("'run 12s' 'expect visitors.failed == 0' 'pause redis-replica' 'run 2s' "
+                     "'expect visitors.failed > 200'"),
      "lettuce.read-from=any-replica",
      0},
     {"a ReadFrom from the app's own property",
