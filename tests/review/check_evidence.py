@@ -51,6 +51,14 @@ def cited(finding):
 
 
 class Timeouts(unittest.TestCase):
+    def test_a_replica_has_the_timeout_of_its_master(self):
+        properties = "".join(f"spring.data.redis.{line}\n" for line in (
+            "sentinel.master=m", "sentinel.nodes=s1:26379,s2:26379,s3:26379", "lettuce.read-from=any-replica"))
+        prices = "@RestController class Prices { @GetMapping @Cacheable long get() { return 1; } }"
+        files = spring(DATABASE + properties, prices, version="3.5.6")
+        [finding] = [row for row in findings(files) if row["component"] == "redis-replica"]
+        self.assertIn("up to 60 s", finding["consequence"])
+
     def test_the_bean_of_another_profile_does_not_count(self):
         local = '@Profile({"dev", "test"}) class Local { Object redis() { builder.commandTimeout(Duration.ofSeconds(1)); } }'
         files = spring(REDIS + "spring.profiles.active=prod", CART, local, f'@Profile("prod") class Prod {{ {FACTORY} }}')

@@ -4,6 +4,7 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/review/search.h"
+#include "sim/client/client.h"
 #include "sim/engine/minmax.h"
 #include "sim/ledger/ledger.h"
 #include "sim/server/server.h"
@@ -265,7 +266,11 @@ bool trial_step(const struct review *review, struct trial_worker *worker, uint64
     struct trial *trial = worker->trial;
     if (!worker->review) {
         worker->review = review;
-        worker->until_ns = trial->window_ns ? trial->window_ns / 2 : REVIEW_FAULT_AT_NS;
+        worker->until_ns = REVIEW_FAULT_AT_NS;
+        if (trial->window_ns != 0)
+            worker->until_ns =
+                trial->window_ns / 2 +
+                parameter_get(review->search->world, review->search->client, CLIENT_START);
         const struct judge_trial judged = {
             .script = trial->script,
             .options = {.language = review->options.language, .alone = true},
