@@ -31,8 +31,9 @@ function takeReplaceToken() {
 }
 
 /** @param {import('./state.js').State} state */
-function record({address, place, isRunning}) {
-  const isArrival = shown === undefined;
+function record({address, place, screen, isRunning}) {
+  // No address opens an incident from a file, so its console has refused Back and needs its entry again.
+  const isArrival = shown === undefined && !(screen === 'drill' && address === null);
   if (address === shown) return;
   const staysInPlace = shown !== undefined && place === shownPlace;
   if (staysInPlace && isRunning && !takeReplaceToken()) return; // A later frame tries again.

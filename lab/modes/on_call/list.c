@@ -10,6 +10,7 @@
 #include "lab/course/path/lesson_list.h"
 #include "lab/course/path/path_position.h"
 #include "lab/modes/on_call/drill/advanced/advanced.h"
+#include "lab/modes/on_call/incident_card.h"
 #include "lab/modes/on_call/rules/play/incident_list.h"
 
 #define LIST_MAX_INCIDENTS 64
@@ -22,12 +23,6 @@ struct incident_list {
     uint32_t followed_step;
     struct drill *preview;   /* The selected incident, which runs until its page. */
     uint32_t preview_number; /* The row of the previewed incident, plus 1. */
-};
-
-/* It has text and buttons at the left, and the graph of the page's alert at the right. */
-struct incident_card {
-    const char *title, *tag, *text, *button;
-    struct drill *preview; /* May be NULL. */
 };
 
 static struct incident_list *list_of(const struct model *model)
@@ -243,62 +238,6 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
                        "   " UI_SPAN("D", "●") " 에스컬레이션 %d건"),
                     escalated);
     ui_right(canvas, last, area.column + area.columns - 2, STYLE_MUTED, legend);
-}
-
-/* A phone's card has no graph, and one height for every incident so that the list stays put. */
-static int incident_card_draw_narrow(const struct model *model, struct canvas *canvas,
-                                     struct rect body, const struct incident_card *card)
-{
-    enum { TEXT_ROWS = 5, LINK_COLUMNS = 10 };
-    body.rows = TEXT_ROWS + TAP_ROWS + 2;
-    const struct rect inside =
-        ui_frame(canvas, body, 1, &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
-    ui_paragraph(canvas, (struct rect){inside.row, inside.column, TEXT_ROWS, inside.columns}, 0,
-                 STYLE_TEXT, card->text);
-
-    const int row = inside.row + TEXT_ROWS + 1;
-    const int column =
-        ui_button(canvas, row, inside.column,
-                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = true,
-                                      .columns = inside.columns - LINK_COLUMNS - 1});
-    ui_button(canvas, row, column + 1,
-              &(struct ui_button){"y", tr(model->language, "Link", "링크"), .padded = true,
-                                  .columns = LINK_COLUMNS});
-    return body.row + body.rows;
-}
-
-/* Returns the row after the card. */
-static int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
-                              const struct incident_card *card)
-{
-    if (canvas->phone)
-        return incident_card_draw_narrow(model, canvas, body, card);
-
-    int large = canvas->large, graph_columns = large ? 43 : 28,
-        columns = body.columns - graph_columns - (large ? 12 : 7);
-    int text_rows = ui_min(ui_paragraph_rows(columns, card->text), 8);
-    body.rows = ui_max(text_rows + 1 + 4 * large, large ? 10 : 6) + 2;
-    struct rect inside = ui_frame(canvas, body, 1 + 2 * large,
-                                  &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
-    int row = inside.row + inside.rows - 1 - 2 * large;
-    ui_paragraph(canvas, (struct rect){inside.row + large, inside.column, text_rows, columns}, 0,
-                 STYLE_TEXT, card->text);
-    int column =
-        ui_button(canvas, row, inside.column,
-                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = large});
-    ui_button(canvas, row, column + 1 + large,
-              &(struct ui_button){
-                  "y",
-                  large ? tr(model->language, "Copy a link for the group", "모임에 보낼 링크 복사")
-                        : tr(model->language, "Copy a link", "링크 복사"),
-                  .padded = large});
-    if (card->preview && oncall_stage(drill_console(card->preview)) == ONCALL_RINGING)
-        graph_cards_draw_paging(canvas,
-                                (struct rect){inside.row + large,
-                                              inside.column + inside.columns - graph_columns,
-                                              inside.rows - large, graph_columns},
-                                drill_console(card->preview), model->language);
-    return body.row + body.rows;
 }
 
 /* Returns the row after the card. */

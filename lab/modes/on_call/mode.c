@@ -71,7 +71,7 @@ static bool drill_mode_append_address(struct text *to, const struct model *model
     if (drill_view_get_layout(view)->is_large) {
         text_printf(to, "#%s&seed=%" PRIu64, drill_about(view->drill)->id,
                     oncall_seed(drill_console(view->drill)));
-        return true;
+        return view->is_listed;
     }
 
     text_printf(to, "#drill=%s", drill_about(view->drill)->id);

@@ -2,6 +2,7 @@
 #include "lab/modes/on_call/drill/screen.h"
 
 #include "lab/modes/on_call/console/console_page.h"
+#include "lab/modes/on_call/drill/advanced/advanced.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
 #include "lab/session/shell.h"
 
@@ -24,10 +25,16 @@ static struct page_header drill_view_make_header(const struct model *model,
                                                  struct drill_page_texts *texts)
 {
     const struct drill_view *view = drill_view_of(model);
+    const struct drill_layout *layout = drill_view_get_layout(view);
+    struct page_header header = {.title = drill_about(view->drill)->title[model->language]};
+    if (canvas->phone && layout->is_large) {
+        advanced_append_elapsed(&TEXT_CLEARED(texts->progress), view->drill);
+        header.right = texts->progress;
+    }
     if (canvas->phone)
-        return (struct page_header){.title = drill_about(view->drill)->title[model->language]};
+        return header;
 
-    struct page_header header = drill_view_get_layout(view)->make_header(model, texts);
+    header = layout->make_header(model, texts);
     drill_view_append_progress(&TEXT_CLEARED(texts->progress), model);
     header.right = texts->progress;
     return header;

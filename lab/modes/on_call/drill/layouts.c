@@ -4,6 +4,8 @@
 #include "lab/modes/on_call/console/incident_picture.h"
 #include "lab/modes/on_call/drill/advanced/advanced.h"
 
+enum { DRILL_THREE_BUTTON_COLUMNS = 90 };
+
 static struct console_button drill_view_make_undo_button(const struct model *model,
                                                          const char *label)
 {
@@ -121,10 +123,17 @@ static void drill_view_describe_advanced(struct console_page *page, const struct
                                          struct drill_page_texts *texts)
 {
     (void)texts;
-    if (model->screen == &drill_screen && model->columns >= CANVAS_PHONE_COLUMNS)
-        page->buttons[2] =
-            drill_view_make_undo_button(model, tr(model->language, "Take back", "되돌리기"));
     advanced_complete_page(page, model);
+    if (model->screen != &drill_screen)
+        return;
+
+    /* A narrow screen has room for two buttons, so undo replaces resolve while an alert fires. */
+    const struct console_button undo =
+        drill_view_make_undo_button(model, tr(model->language, "Take back", "되돌리기"));
+    if (model->columns >= DRILL_THREE_BUTTON_COLUMNS)
+        page->buttons[2] = undo;
+    else if (!undo.is_disabled && !oncall_alerts_cleared(page->console))
+        page->buttons[1] = undo;
 }
 
 /* --- The table -------------------------------------------------------------------------------- */

@@ -31,6 +31,8 @@ struct drill *advanced_load(const char *name, const struct oncall_options *optio
 /* Also shows it. A seed of 0 selects the incident's own seed.
  * Returns false with the reason in model->message. */
 bool advanced_open(struct model *model, const char *name, uint64_t seed);
+/* Appends the time since the page, or nothing before it. */
+void advanced_append_elapsed(struct text *to, const struct drill *drill);
 void advanced_append_clock(struct text *to, const struct drill *drill, enum language language);
 void advanced_update(struct model *model);
 console_page_part advanced_draw_picture;

@@ -83,14 +83,20 @@ bool advanced_has_link(const struct model *model)
 
 /* --- The header and the caption --------------------------------------------------------------- */
 
-void advanced_append_clock(struct text *to, const struct drill *drill, enum language language)
+void advanced_append_elapsed(struct text *to, const struct drill *drill)
 {
     const struct oncall *oncall = drill_console(drill);
-    if (oncall_paged_ns(oncall) == TIME_NEVER)
+    if (oncall_paged_ns(oncall) != TIME_NEVER)
+        oncall_relative_time_add(to, (int64_t)(oncall_now(oncall) - oncall_paged_ns(oncall)));
+}
+
+void advanced_append_clock(struct text *to, const struct drill *drill, enum language language)
+{
+    char time[32];
+    advanced_append_elapsed(&TEXT_CLEARED(time), drill);
+    if (!*time)
         return;
 
-    char time[32];
-    oncall_relative_time_add(&TEXT(time), (int64_t)(oncall_now(oncall) - oncall_paged_ns(oncall)));
     if (drill_is_clock_running(drill))
         text_printf(to, "▶▶ %s", time);
     else

@@ -127,6 +127,7 @@ void drill_undo_lines(struct drill *drill, uint32_t count)
         drill->restored_index = index;
     }
 
+    const uint64_t left_ns = drill_now(drill);
     rewind_point_restore(drill_session(drill), checkpoint->point);
     drill->has_failed_here = checkpoint->precedes_test && drill_verdict(drill) == DRILL_FAILED;
     drill->progress = checkpoint->progress;
@@ -135,7 +136,7 @@ void drill_undo_lines(struct drill *drill, uint32_t count)
     /* The steps of the method stay ticked, because the learner remembers having looked. */
     evidence_forget_findings(&drill->console->evidence, drill_world(drill), 0);
     if (checkpoint->console) {
-        oncall_restore_state(drill->console, checkpoint->console);
+        oncall_restore_state(drill->console, checkpoint->console, left_ns - drill_now(drill));
         transcript_undo_since(drill->console, checkpoint->first_entry);
     }
 

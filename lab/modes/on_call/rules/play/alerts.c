@@ -84,7 +84,7 @@ static void send_page(struct oncall *oncall, const char *name)
     oncall->last_page_ns = now_ns;
     oncall->recovered_ns = oncall->ended_ns = TIME_NEVER;
     transcript_printf(oncall, ONCALL_PAGED, ONCALL_TR(oncall, "Paged: %s", "온콜 알림: %s"), name);
-    oncall_end_wait(oncall);
+    oncall->should_end_wait = true;
 }
 
 static struct observed_alert *get_observed_alert(struct oncall *oncall, uint32_t alert)
@@ -120,7 +120,7 @@ static void check_alert_state(struct oncall *oncall, const struct alert_view *vi
                           ? ONCALL_TR(oncall, "Alert firing: %s", "알림 발생: %s")
                           : ONCALL_TR(oncall, "Alert cleared: %s", "알림 해제: %s"),
                       name);
-    oncall_end_wait(oncall);
+    oncall->should_end_wait = true;
 }
 
 static void detect_script_end(struct oncall *oncall)

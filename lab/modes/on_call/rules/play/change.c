@@ -300,7 +300,7 @@ static void apply_pending_change(struct oncall *oncall, uint32_t i)
     oncall->transcript[entry_index].predicted_graph = pending.predicted_graph;
     if (language_split(&command, pending.line, 0, &error) && change_apply(oncall, &command))
         oncall->transcript[entry_index].took_effect = true;
-    oncall_end_wait(oncall);
+    oncall->should_end_wait = true;
 }
 
 void change_apply_due(struct oncall *oncall)

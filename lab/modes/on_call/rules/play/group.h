@@ -62,7 +62,8 @@ void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char 
 /* Appends how the incident ended, and remarks on fragile settings. The alternatives must have been
  * simulated first. */
 void oncall_verdict_add(struct oncall *oncall, struct text *to);
-/* Returns the minutes until it was resolved, ONCALL_ESCALATED, or 0 if it did not fully recover. */
+/* Returns the minutes until it was resolved, including undone ones, ONCALL_ESCALATED, or 0 if it
+ * did not fully recover. */
 #define ONCALL_ESCALATED (-1)
 int oncall_get_outcome(struct oncall *oncall);
 /* Appends lines on who first saw the cause, how many commands each person typed, and whose

@@ -159,7 +159,7 @@ static void hints_show(struct oncall *oncall)
     hints_add_stopped(oncall, &text);
     transcript_add(oncall, ONCALL_HINT, hint);
     oncall->hint_count++;
-    oncall_end_wait(oncall);
+    oncall->should_end_wait = true;
 }
 
 void hints_request(struct oncall *oncall)

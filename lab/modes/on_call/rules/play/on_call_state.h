@@ -244,7 +244,8 @@ struct oncall {
     /* When the colleague replies, and when the last change was made. */
     uint64_t hint_ns, changed_ns;
     uint32_t hint_count, change_count;
-    bool hint_offered, escalated;
+    bool hint_offered, escalated, used_undo;
+    uint64_t undone_ns; /* The time that `undo` has taken off the clock. */
     struct hint_progress hints;
     struct service_map map;
     struct evidence evidence;
@@ -283,11 +284,9 @@ struct oncall *oncall_create(struct incident *incident, const struct oncall_opti
 void oncall_free(struct oncall *oncall);
 /* A saved state is valid until the retrospective. The engine rewinds the session itself. */
 struct oncall *oncall_save_state(const struct oncall *oncall);
-void oncall_restore_state(struct oncall *oncall, const struct oncall *saved);
+void oncall_restore_state(struct oncall *oncall, const struct oncall *saved, uint64_t undone_ns);
 void oncall_free_saved_state(struct oncall *saved); /* Accepts NULL. */
 struct world *oncall_world(const struct oncall *oncall);
-/* Signals an event that should end a `wait`. */
-void oncall_end_wait(struct oncall *oncall);
 void oncall_free_run(struct oncall *oncall);                   /* Frees all state of a run. */
 bool oncall_reset(struct oncall *oncall, struct error *error); /* Starts a new run. */
 void oncall_begin_retro(struct oncall *oncall);                /* Starts the retrospective. */

@@ -56,7 +56,9 @@ int oncall_get_outcome(struct oncall *oncall)
         return ONCALL_ESCALATED;
     if (result.total.defects)
         return 0;
-    return (int)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1);
+
+    const uint64_t spent_ns = oncall->ended_ns - oncall->paged_ns + oncall->undone_ns;
+    return (int)(spent_ns / (60 * SECOND_NS) + 1);
 }
 
 void oncall_verdict_add(struct oncall *oncall, struct text *to)
@@ -81,6 +83,13 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
     text_add(to, responses[rank].goals_met
                      ? ONCALL_TR(oncall, " met every goal.", " 목표를 모두 달성했습니다.")
                      : ONCALL_TR(oncall, " missed a goal.", " 목표를 일부 달성하지 못했습니다."));
+    if (oncall->used_undo)
+        text_add(
+            to,
+            ONCALL_TR(
+                oncall,
+                " You used undo, so the losses omit what you took back, but your time includes it.",
+                " undo로 되돌린 구간은 피해에서는 빠지지만 소요 시간에는 포함됩니다."));
     assessment_append_remarks(oncall, to, &responses[rank]);
     if (oncall->comparison_done)
         assessment_append_comparison(oncall, to, &responses[rank], responses, count);

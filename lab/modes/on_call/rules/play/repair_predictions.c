@@ -353,6 +353,6 @@ void prediction_evaluate_due(struct oncall *oncall)
         struct text line = {message, sizeof message, strlen(message), false};
         evaluate_predictions(oncall, check, &line);
         transcript_add(oncall, ONCALL_GRAPH_CHANGE, message);
-        oncall_end_wait(oncall);
+        oncall->should_end_wait = true;
     }
 }

@@ -33,6 +33,8 @@ static void append_change_list(const struct oncall *oncall, struct text *to)
 {
     uint32_t listed = 0, omitted = 0;
     text_add(to, oncall_is_replay(oncall) ? ONCALL_TR(oncall, "(retry) ", "(재도전) ") : "");
+    if (oncall->used_undo)
+        text_add(to, ONCALL_TR(oncall, "(used undo) ", "(undo 사용) "));
     for (uint32_t i = 0; i < oncall->transcript_count; i++) {
         const struct transcript_entry *entry = &oncall->transcript[i];
         if (entry->kind != ONCALL_TYPED || !entry->is_change)

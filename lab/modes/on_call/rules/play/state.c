@@ -153,11 +153,6 @@ uint64_t oncall_paged_ns(const struct oncall *oncall)
     return oncall->paged_ns;
 }
 
-void oncall_end_wait(struct oncall *oncall)
-{
-    oncall->should_end_wait = true;
-}
-
 const char *oncall_host(const struct oncall *oncall)
 {
     return session_host(oncall->session);
@@ -195,12 +190,15 @@ void oncall_free_saved_state(struct oncall *saved)
     free(saved);
 }
 
-void oncall_restore_state(struct oncall *oncall, const struct oncall *saved)
+void oncall_restore_state(struct oncall *oncall, const struct oncall *saved, uint64_t undone_ns)
 {
     const struct oncall present = *oncall;
     *oncall = *saved;
     oncall->comparison = present.comparison;
     comparison_restore(oncall->comparison, saved->comparison);
+
+    oncall->used_undo = true;
+    oncall->undone_ns = present.undone_ns + undone_ns;
 
     /* These may have been allocated since. */
     oncall->start_session = present.start_session;

@@ -4,7 +4,9 @@
 
 #include <glob.h>
 
+#include "lab/modes/on_call/rules/play/group.h"
 #include "lab/modes/on_call/rules/play/hints.h"
+#include "lab/modes/on_call/rules/play/shared_results.h"
 
 static struct drill *open_on_screen(const char *folder)
 {
@@ -71,7 +73,7 @@ static struct oncall_result finish_with_test(struct drill *drill)
     return result;
 }
 
-static void undone_changes_leave_no_trace_in_the_result(void **state)
+static void undone_changes_cost_time_but_no_losses(void **state)
 {
     (void)state;
     struct drill *direct = start_shift(incident_folder), *detour = start_shift(incident_folder);
@@ -82,7 +84,7 @@ static void undone_changes_leave_no_trace_in_the_result(void **state)
     /* All these changes are made in the same instant as the repair, which must stay. */
     type(detour, "restart redis-1");
     type(detour, "isolate host-3");
-    type(detour, "sleep 40");
+    type(detour, "sleep 70");
     type(detour, "show api-1");
     assert_non_null(strstr(type(detour, "undo"), "before `isolate host-3`"));
     assert_non_null(strstr(type(detour, "heal host-3"), "you disconnected"));
@@ -95,6 +97,14 @@ static void undone_changes_leave_no_trace_in_the_result(void **state)
     assert_int_equal(drill_verdict(detour), DRILL_PASSED);
     assert_int_equal(actual.changes, 1);
     assert_memory_equal(actual.total.totals, expected.total.totals, sizeof actual.total.totals);
+
+    char line[1024];
+    assert_true(oncall_get_outcome(drill_console(detour)) >
+                oncall_get_outcome(drill_console(direct)));
+    shared_result_line_add(drill_console(detour), &TEXT_CLEARED(line));
+    assert_non_null(strstr(line, "(used undo)"));
+    shared_result_line_add(drill_console(direct), &TEXT_CLEARED(line));
+    assert_null(strstr(line, "undo"));
 
     struct oncall_timeline_entry rows[64];
     assert_int_equal(oncall_list_timeline(drill_console(detour), rows, 64),
@@ -179,7 +189,7 @@ static void every_incident_resumes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(undone_changes_leave_no_trace_in_the_result),
+        cmocka_unit_test(undone_changes_cost_time_but_no_losses),
         cmocka_unit_test(undoing_the_repair_brings_the_outage_back),
         cmocka_unit_test(a_group_resumes_with_its_queue_and_its_votes),
         cmocka_unit_test(every_incident_resumes),
