@@ -32,8 +32,8 @@ function takeReplaceToken() {
 
 /** @param {import('./state.js').State} state */
 function record({address, place, screen, isRunning}) {
-  // No address opens an incident from a file, so its console has refused Back and needs its entry again.
-  const isArrival = shown === undefined && !(screen === 'drill' && address === null);
+  // A console that stays open has refused Back because of unsaved work, and needs its entry again.
+  const isArrival = shown === undefined && !(screen === 'drill' && place === shownPlace);
   if (address === shown) return;
   const staysInPlace = shown !== undefined && place === shownPlace;
   if (staysInPlace && isRunning && !takeReplaceToken()) return; // A later frame tries again.

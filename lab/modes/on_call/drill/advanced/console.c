@@ -1,12 +1,8 @@
 /* Opens an advanced incident on the screen of the drills, and describes it for that screen. */
 #include "lab/modes/on_call/drill/advanced/advanced.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "lab/app/input/keys.h"
 #include "lab/app/messenger/share_text.h"
-#include "lab/base/paths/content_paths.h"
 #include "lab/modes/on_call/console/incident_picture.h"
 #include "lab/modes/on_call/rules/play/incident_list.h"
 #include "lab/modes/on_call/rules/play/inspections.h"
@@ -46,12 +42,7 @@ bool advanced_open(struct model *model, const char *name, uint64_t seed)
     if (!drill)
         return false;
 
-    /* A copy elsewhere has the same ID, but must not resume the original's work. */
-    const struct incident *incident = oncall_incident(drill_console(drill));
-    char *listed = content_paths_find(SHELF_ON_CALL, incident->id);
-    const bool is_listed = listed && strncmp(incident->path, listed, strlen(listed)) == 0;
-    free(listed);
-    drill_screen_adopt(model, drill, is_listed);
+    drill_screen_adopt(model, drill, oncall_is_listed(oncall_incident(drill_console(drill))));
     chat_restore_group(model);
     return true;
 }

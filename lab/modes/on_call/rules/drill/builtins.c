@@ -134,6 +134,10 @@ const struct drill_builtin drill_builtins[] = {
 static void advanced_run_wait(struct drill *drill, const char *argument)
 {
     struct oncall *console = drill->console;
+    /* `undo all` needs a checkpoint at the page. */
+    if (!drill_can_undo(drill))
+        drill_save_checkpoint(drill, drill_shell(drill));
+
     if (*argument)
         drill_run_sleep(drill, argument);
     else if (console->options.clock_waits)

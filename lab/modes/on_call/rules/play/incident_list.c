@@ -48,3 +48,11 @@ uint32_t oncall_list_incidents(struct oncall_listing *listings, uint32_t max_cou
     content_paths_free(items, count);
     return listed;
 }
+
+bool oncall_is_listed(const struct incident *incident)
+{
+    char *listed = content_paths_find(SHELF_ON_CALL, incident->id);
+    const bool is_listed = listed && strncmp(incident->path, listed, strlen(listed)) == 0;
+    free(listed);
+    return is_listed;
+}

@@ -20,5 +20,7 @@ uint32_t oncall_list_incidents(struct oncall_listing *listings, uint32_t max_cou
 /* Opens an incident by number, folder name or path. On failure, returns NULL and writes the
  * reason to `error_text`. */
 struct incident *oncall_find(const char *name, enum language language, struct text *error_text);
+/* A copy elsewhere has the same ID, but must neither resume nor tick the original. */
+bool oncall_is_listed(const struct incident *incident);
 
 #endif

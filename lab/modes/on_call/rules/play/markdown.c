@@ -1,6 +1,7 @@
 /* Formats the retrospective as a Markdown page for the team, and saves it. */
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/markdown.h"
+#include "lab/modes/on_call/rules/play/incident_list.h"
 #include "lab/modes/on_call/rules/play/on_call_state.h"
 #include "lab/modes/on_call/rules/play/report.h"
 #include "lab/tui/term/host.h"
@@ -192,7 +193,8 @@ static bool store_outcome(struct oncall *oncall, struct progress *progress, uint
                                   .name = "outcome",
                                   .number = oncall_get_outcome(oncall)};
     text_add(&TEXT(record.subject), oncall->incident->id);
-    return !report_has_verdict(oncall) || progress_result(progress, &record, now_ms);
+    return !report_has_verdict(oncall) || !oncall_is_listed(oncall->incident) ||
+           progress_result(progress, &record, now_ms);
 }
 
 bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uint64_t started_ms,

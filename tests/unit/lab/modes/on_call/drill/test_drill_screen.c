@@ -397,11 +397,11 @@ static void unfinished_work_is_restored_until_the_drill_is_finished(void **state
 static void a_damaged_journal_restores_its_intact_start(void **state)
 {
     (void)state;
-    static const char *const endings[] = {"l 5 9999999999999\nx\n", "l 5 20\nshort\n", "l", "l 5",
+    static const char *const endings[] = {"t 5 9999999999999\nx\n", "t 5 20\nshort\n", "t", "t 5",
                                           "? 99999999999999 0\n\n"};
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
         char journal[LINE_BYTES];
-        text_printf(&TEXT(journal), "l 1 14\nredis-cli ping\n%s", endings[i]);
+        text_printf(&TEXT(journal), "t 1 14\nredis-cli ping\n%s", endings[i]);
         struct lab *lab = open_drill("aof", 80, 24);
         drill_journal_replay(drill_view_of(&lab->model)->drill, journal);
         drill_view_update(&lab->model);

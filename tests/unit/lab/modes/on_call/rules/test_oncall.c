@@ -69,8 +69,9 @@ static void assert_incident_is_saved(struct oncall *oncall)
     snprintf(path, sizeof path, "%s/progress.db", incident_folder);
     struct progress *progress = progress_open(path, 1000);
     assert_true(oncall_store_progress(oncall, progress, 1000, 2000));
-    assert_true(oncall_find_outcome(progress, oncall_incident(oncall)->id, &minutes));
-    assert_in_range(minutes, 1, 10);
+    assert_in_range(oncall_get_outcome(oncall), 1, 10);
+    /* This incident is opened from a path, so it must not tick a listed one with its ID. */
+    assert_false(oncall_find_outcome(progress, oncall_incident(oncall)->id, &minutes));
     text_clear(&text);
     assert_true(progress_export(progress, append_line, &text));
     assert_says(exported, "outage-progress 5\n");

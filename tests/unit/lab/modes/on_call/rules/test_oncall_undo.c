@@ -117,6 +117,8 @@ static void undoing_the_repair_brings_the_outage_back(void **state)
 {
     (void)state;
     struct drill *drill = start_shift(incident_folder);
+    type(drill, "wait 5");
+    assert_non_null(strstr(type(drill, "undo"), "nothing to undo"));
     type(drill, "show lb-1");
     type(drill, "start api-1");
     assert_non_null(strstr(type(drill, "wait"), "Alert cleared"));
