@@ -1,7 +1,6 @@
 /* Determines whether a component is reachable, and formats the client's error if it is not. */
 #include "sim/reachability.h"
 
-#include "sim/net/link.h"
 #include "sim/net/way.h"
 
 #define NO_ROUTE_NS  (3 * SECOND_NS)   /* A router tries three times to resolve the address. */

@@ -3,7 +3,6 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/markdown.h"
 #include "lab/base/words/printable.h"
-#include "lab/base/words/words.h"
 
 static const struct {
     const char *name;

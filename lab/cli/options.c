@@ -4,11 +4,9 @@
  */
 #include <getopt.h>
 #include <limits.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/words/words.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/global_options.h"
 #include "lab/cli/manual.h"

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/clock/drive.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/app/file_editor/editor.h"
 #include "lab/app/input/dispatch.h"

@@ -8,8 +8,6 @@
 
 #include <string.h>
 
-#include "sim/engine/need.h"
-
 #define SLICE_NS                                                                                   \
     (5 * MS_NS) /* variants stay this near to each other when a budget may end the slice */
 

@@ -1,8 +1,6 @@
 /* Runs the commands that are typed or pasted into any console. See console.h. */
 #include "lab/session/console.h"
 
-#include "lab/base/words/words.h"
-
 /* A refusal is not an exit status, so not even a command after `||` or `;` may run. */
 static void console_refuse(const struct console *console, const char *reason)
 {

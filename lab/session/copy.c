@@ -1,7 +1,6 @@
 /* Copies a session: either one variant's world, or the whole session except for its history. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/session/arrays.h"
 #include "lab/session/session_state.h"
 

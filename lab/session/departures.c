@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/session/language/script_fields.h"
 #include "lab/session/language/script_system.h"
 #include "lab/session/session_state.h"

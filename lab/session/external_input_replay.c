@@ -99,8 +99,7 @@ bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *
     struct shared_action *action = session->action_count ? shared_next(session, variant) : NULL;
     struct heard *recording = session->heard_count ? next_recording(session, variant) : NULL;
     /* All variants of a fork are created before any of them receives input. */
-    bool forks =
-        action && session->forked && strcmp(command_word(&action->command, 0), "variant") == 0;
+    bool forks = action && session->forked && command_word_is(&action->command, 0, "variant");
     if (action && recording && !forks && action->inputs >= recording->reader.number)
         action = NULL;
     if (action)

@@ -3,7 +3,6 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>

@@ -16,11 +16,10 @@ static bool is_external_app_setup(const struct session *session, uint32_t i)
 {
     const struct command *command = &session->typed[i].command;
     const struct command *next = &session->typed[i + (i + 1 < session->typed_count)].command;
-    if (strcmp(command_word(command, 0), "machine") == 0 &&
+    if (command_word_is(command, 0, "machine") &&
         strcmp(command_word(command, 1), command_word(next, 4)) == 0)
         command = next;
-    return strcmp(command_word(command, 0), "add") == 0 &&
-           strcmp(command_word(command, 1), "guest") == 0;
+    return command_word_is(command, 0, "add") && command_word_is(command, 1, "guest");
 }
 
 static void copy_lines(struct input_history *history, const struct session *session, uint32_t from,
@@ -43,7 +42,7 @@ static void copy_lines(struct input_history *history, const struct session *sess
 static void unwrap_fork_line(struct input_history_line *line)
 {
     struct command fork = line->command;
-    if (strcmp(command_word(&fork, 0), "variant") != 0 || fork.count < 3)
+    if (!command_word_is(&fork, 0, "variant") || fork.count < 3)
         return;
     text_add(&TEXT(line->variant), command_word(&fork, 1));
     command_tail(&line->command, &fork, 2);
@@ -139,7 +138,7 @@ static void strip_variant_prefix(const struct session *session, uint32_t variant
                                  struct command *command)
 {
     struct command line = *command;
-    unsigned prefix = strcmp(command_word(&line, 0), "variant") == 0 ? 2 : 1;
+    unsigned prefix = command_word_is(&line, 0, "variant") ? 2 : 1;
     const char *word = command_word(&line, prefix - 1);
     const char *name = session->forked ? session->variants[variant].name : session->kept;
     size_t length = strlen(name);

@@ -4,7 +4,6 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/utf8.h"
-#include "lab/base/words/words.h"
 #include "lab/session/forward_references.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/syntax_hints.h"

@@ -3,7 +3,6 @@
  * variant or as a peak, or a metric of the whole run.
  */
 #include "lab/base/errors.h"
-#include "lab/base/words/words.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>

@@ -29,8 +29,7 @@ static void nginx_notes_visit_word(void *user, const char *file, uint32_t line, 
 void nginx_notes_append(struct text *output, const struct world *world,
                         const struct command *command, enum language language)
 {
-    if (strcmp(command_word(command, 0), "tell") != 0 ||
-        strcmp(command_word(command, 2), "nginx") != 0)
+    if (!command_word_is(command, 0, "tell") || !command_word_is(command, 2, "nginx"))
         return;
 
     const uint32_t id = nginx_package_owner(world, component_find(world, command_word(command, 1)));

@@ -1,7 +1,6 @@
 /* Parses a lesson's `pace` line, and looks up the playback speed at a given time. */
 #include "lab/session/pace.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define SLOWEST 1       /* x0.001, in thousandths. */

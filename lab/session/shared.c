@@ -324,9 +324,8 @@ void shared_rewound(struct session *session, uint64_t time_ns, bool again,
 
 static bool of(const char *name, const struct shared_action *action)
 {
-    return strcmp(action->name, name) == 0 ||
-           (command_word_is(&action->command, 0, "variant") &&
-            strcmp(command_word(&action->command, 1), name) == 0);
+    return strcmp(action->name, name) == 0 || (command_word_is(&action->command, 0, "variant") &&
+                                               command_word_is(&action->command, 1, name));
 }
 
 /* A variant is no part of the run any more: it disturbed nobody, so nobody misses it. */

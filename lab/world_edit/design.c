@@ -193,8 +193,7 @@ static void append_design_settings(struct text *to, const char *design, const ch
 {
     struct script_line line;
     for (struct script_cursor cursor = {.rest = design}; script_next(&cursor, &line);)
-        if (script_line_is_plain(&line, "add") &&
-            strcmp(command_word(&line.command, WORD_NAME), name) == 0) {
+        if (script_line_is_plain(&line, "add") && command_word_is(&line.command, WORD_NAME, name)) {
             append_add_settings(to, &line.command);
             return;
         }

@@ -48,8 +48,7 @@ static struct entry *find_entry(const struct world_writer *writer, const char *n
 {
     for (uint32_t i = writer->count; i-- > 0;) {
         struct entry *entry = &writer->entries[i];
-        if (entry->name_index &&
-            strcmp(command_word(&entry->command, entry->name_index), name) == 0)
+        if (entry->name_index && command_word_is(&entry->command, entry->name_index, name))
             return entry;
     }
     return NULL;
@@ -195,7 +194,7 @@ static void merge_remove(struct world_writer *writer, const struct command *comm
     for (uint32_t i = 0; i < writer->count; i++) {
         struct entry *entry = &writer->entries[i];
         if (command_verb_is(&entry->command, "route,edit")
-                ? strcmp(command_word(&entry->command, 1), name) == 0
+                ? command_word_is(&entry->command, 1, name)
                 : !entry->kind && !command_verb_is(&entry->command, "cluster") &&
                       mentions(&entry->command, name))
             entry->removed = true;

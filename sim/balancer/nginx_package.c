@@ -7,7 +7,6 @@
 #include "sim/balancer/forwarding.h"
 #include "sim/balancer/instances.h"
 #include "sim/balancer/nginx_parameters.h"
-#include "sim/net/tcp/tcp_tell.h"
 
 /* nginx cannot turn its limits off, so these values stand for a parameter without a limit. */
 #define PACKAGE_NO_LIMIT      UINT64_C(1000000)

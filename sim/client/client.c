@@ -9,7 +9,6 @@
 
 #include "sim/engine/depend.h"
 #include "sim/ledger/ledger.h"
-#include "sim/ledger/requests.h"
 #include "sim/machine/machine.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/process.h"

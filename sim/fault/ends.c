@@ -22,8 +22,7 @@ const char *fault_usage(const struct command *command)
 
 bool fault_if_needed(const struct command *command)
 {
-    return command->count > 2 &&
-           strcmp(command_word(command, command->count - 1u), "if-needed") == 0;
+    return command->count > 2 && command_word_is(command, command->count - 1u, "if-needed");
 }
 
 bool fault_duration(const struct command *command, unsigned word, const char *key,
@@ -32,7 +31,7 @@ bool fault_duration(const struct command *command, unsigned word, const char *ke
     *duration_ns = 0;
     if (command->count <= word)
         return true;
-    if (strcmp(command_word(command, word), key) != 0)
+    if (!command_word_is(command, word, key))
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, command_word(command, word),
                          fault_usage(command));
     if (!need_count(command, word + 2, word + 2, fault_usage(command), error) ||

@@ -65,7 +65,7 @@ static uint64_t bulk_time_ns(const struct disk_others *workloads, uint64_t bytes
                : scale(bytes, SECOND_US, workloads->bulk_rate) * US_NS + US_NS;
 }
 
-static void continue_bulk_write(struct world *world, uint32_t machine)
+void others_go_on(struct world *world, uint32_t machine)
 {
     struct disk_others *workloads = background_io_of(world, machine);
     const uint64_t queue_bytes = parameter_get(world, machine, MACHINE_DISK_QUEUE) * QUEUE_BYTES;
@@ -93,13 +93,13 @@ static void continue_bulk_write(struct world *world, uint32_t machine)
 void others_bulk_due(struct world *world, uint32_t machine)
 {
     background_io_of(world, machine)->bulk = 0;
-    continue_bulk_write(world, machine);
+    others_go_on(world, machine);
 }
 
 void others_bulk_done(struct world *world, uint32_t machine)
 {
     background_io_of(world, machine)->bulk_runs = 0;
-    continue_bulk_write(world, machine);
+    others_go_on(world, machine);
 }
 
 void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
@@ -109,7 +109,7 @@ void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
     world_cancel_timer(world, &workloads->bulk);
     workloads->bulk_rate = rate;
     workloads->bulk_since_ns = world->now_ns;
-    continue_bulk_write(world, machine);
+    others_go_on(world, machine);
 }
 
 /* --- The process that calls fsync ------------------------------------------------------------- */
@@ -154,11 +154,6 @@ void disk_sync_every(struct world *world, uint32_t machine, uint64_t every_ns)
 }
 
 /* --- Both workloads --------------------------------------------------------------------------- */
-
-void others_go_on(struct world *world, uint32_t machine)
-{
-    continue_bulk_write(world, machine);
-}
 
 void others_lost(struct world *world, uint32_t machine)
 {

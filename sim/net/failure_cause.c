@@ -2,7 +2,6 @@
 #include "sim/net/failure_cause.h"
 
 #include "sim/net/connector.h"
-#include "sim/net/http.h"
 #include "sim/net/tcp/tcp_inside.h"
 #include "sim/net/tcp/tcp_virtual_ip.h"
 #include "sim/net/way.h"

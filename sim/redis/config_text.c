@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "sim/engine/ascii.h"
 #include "sim/net/redis_string.h"
 #include "sim/redis/real_names.h"
 #include "sim/redis/server_log.h"

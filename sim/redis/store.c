@@ -7,7 +7,6 @@
 #include "sim/net/protocol.h"
 #include "sim/redis/cluster/cluster.h"
 #include "sim/redis/commands/query.h"
-#include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
 #include "sim/engine/resource.h"

@@ -8,7 +8,6 @@
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
-#include "sim/pool/pool_parameters.h"
 #include "sim/server/app/app.h"
 #include "sim/server/jvm/ergonomics.h"
 #include "sim/server/jvm/g1.h"

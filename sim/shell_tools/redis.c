@@ -1,7 +1,6 @@
 /* Implements redis-cli 7.0, run on a simulated machine. */
 #include "sim/shell_tools/redis.h"
 
-#include "sim/redis/replication/repl.h"
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/internal.h"
 

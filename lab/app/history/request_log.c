@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "lab/app/model/screens.h"
-#include "lab/app/model/variants.h"
 
 /* An expiry cannot be dated between requests that are further apart than this. */
 #define EXPIRY_GAP_NS (250 * MS_NS)

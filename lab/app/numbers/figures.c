@@ -1,7 +1,6 @@
 /* Numbers as a person on a blurred screen can read them. */
 #include "lab/app/numbers/figures.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/model/guide.h"

@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/clock/drive.h"
 #include "lab/app/history/pre_fault_snapshot.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/snapshot/variant_snapshots.h"

@@ -5,7 +5,6 @@
 
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/picture.h"
-#include "lab/base/words/words.h"
 #include "lab/session/snapshot/job_name.h"
 #include "sim/net/sql.h"
 

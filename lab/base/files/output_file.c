@@ -12,7 +12,6 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "sim/engine/controls.h"
 
 #define MAX_SYMLINK_HOPS 40 /* The kernel's limit on following symbolic links. */

@@ -7,7 +7,6 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/session/language/script.h"
-#include "lab/base/words/words.h"
 #include "lab/session/language/script_system.h"
 
 static void append_print_commands(struct text *to, const struct experiment *experiment,

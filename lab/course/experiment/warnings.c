@@ -9,7 +9,6 @@
 #include "lab/course/experiment/run.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/session/language/script.h"
-#include "lab/session/snapshot/metric_name.h"
 #include "sim/engine/hash.h"
 #include "sim/engine/minmax.h"
 

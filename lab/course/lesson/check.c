@@ -167,10 +167,9 @@ static void script_said(struct text *said, const char *source)
         size_t bytes = strcspn(script, "\n");
         text_add_bytes(&TEXT(line), script, bytes);
         script += bytes + (script[bytes] == '\n');
-        if (!language_split(&command, line, 0, &error) ||
-            strcmp(command_word(&command, 0), "world") == 0)
+        if (!language_split(&command, line, 0, &error) || command_word_is(&command, 0, "world"))
             continue;
-        bool asserts = strcmp(command_word(&command, 0), "expect") == 0;
+        bool asserts = command_word_is(&command, 0, "expect");
         for (unsigned i = 0; i < command.count; i++)
             if (!asserts || !command.words[i].quoted)
                 said_add(said, command_word(&command, i));

@@ -2,7 +2,6 @@
 #include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/paths/content_paths.h"

@@ -18,12 +18,11 @@ bool requirement_parse(struct requirement *requirement, const char *text)
         return false;
 
     unsigned after = 0;
-    while (after < words.count && strcmp(command_word(&words, after), "after") != 0)
+    while (after < words.count && !command_word_is(&words, after, "after"))
         after++;
     if (after < words.count) {
         int64_t duration_ns = 0;
-        if (words.count != after + FOLLOW_UP_WORDS ||
-            strcmp(command_word(&words, after + 2), "of") != 0 ||
+        if (words.count != after + FOLLOW_UP_WORDS || !command_word_is(&words, after + 2, "of") ||
             !language_number(command_word(&words, after + 1), UNIT_DURATION, &duration_ns,
                              &(struct error){0}) ||
             duration_ns <= 0)
@@ -58,7 +57,7 @@ static void requirement_fill_duration(struct text *out, const char *command,
     struct value setting;
     int64_t margin_ns;
     if (!close || !language_split(&words, expression, 0, &(struct error){0}) || words.count != 3 ||
-        strcmp(command_word(&words, 1), "-") != 0 ||
+        !command_word_is(&words, 1, "-") ||
         lesson_place(session, command_word(&words, 0), &setting) != TOLD_KNOWN ||
         !language_number(command_word(&words, 2), UNIT_DURATION, &margin_ns, &(struct error){0})) {
         text_add(out, command);

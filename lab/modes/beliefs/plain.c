@@ -5,7 +5,6 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/modes/beliefs/state.h"
-#include "lab/modes/explore/tradeoffs/view.h"
 
 void beliefs_describe_screen(const struct model *model, struct text *to)
 {

@@ -9,7 +9,6 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/clock/task.h"
-#include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/live_panel.h"
 #include "lab/base/files/alloc.h"
 #include "lab/modes/brief/state.h"

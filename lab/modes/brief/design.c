@@ -5,7 +5,6 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/commands/prompt_history.h"
-#include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/base/files/alloc.h"

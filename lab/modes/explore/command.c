@@ -5,7 +5,6 @@
 #include "lab/modes/explore/fixes/fixes.h"
 #include "lab/modes/explore/stepper/stepper.h"
 #include "lab/app/plain/listing.h"
-#include "lab/base/words/markdown.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"

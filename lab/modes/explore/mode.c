@@ -8,7 +8,6 @@
 #include "lab/modes/explore/screen.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/tui/term/host.h"
-#include "lab/version.h"
 
 static bool is_experiment_name(const char *name)
 {

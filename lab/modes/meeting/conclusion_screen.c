@@ -4,7 +4,6 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/model/origin.h"
 #include "lab/app/view/button_row.h"
-#include "lab/app/view/page.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"

@@ -6,7 +6,6 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/keys.h"
-#include "lab/app/open/open.h"
 #include "lab/app/view/button_row.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"

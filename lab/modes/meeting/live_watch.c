@@ -1,7 +1,6 @@
 /* Draws a topic's story in a meeting, and handles its keys. See live_topic.h. */
 #include "lab/app/view/button_row.h"
 #include "lab/modes/explore/layout.h"
-#include "lab/modes/explore/shared_keys.h"
 #include "lab/modes/explore/stepper/stepper.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/lesson/steps/screen.h"

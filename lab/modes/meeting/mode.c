@@ -6,7 +6,6 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/open/address_messages.h"
-#include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/meeting/guest.h"
 #include "lab/modes/meeting/meeting.h"
 

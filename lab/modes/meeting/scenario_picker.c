@@ -4,7 +4,6 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/view/page.h"
 #include "lab/course/lesson/recap.h"
-#include "lab/modes/meeting/scenarios.h"
 #include "lab/modes/meeting/records.h"
 
 static const struct lesson_text *picker_text(const struct model *model)

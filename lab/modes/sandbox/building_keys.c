@@ -98,8 +98,7 @@ static bool plan_machine(const struct model *model, const char *line)
     struct error error;
     if (!is_sandbox(model) || model->asking != FIELD_COMMAND ||
         !language_split(&command, line, 0, &error) || command.count < 5 ||
-        strcmp(command_word(&command, 0), "add") != 0 ||
-        strcmp(command_word(&command, 3), "on") != 0 ||
+        !command_word_is(&command, 0, "add") || !command_word_is(&command, 3, "on") ||
         component_find(model_world(model), command_word(&command, 4)))
         return false;
     plan_begin(&plan, model_world(model));

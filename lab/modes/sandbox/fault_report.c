@@ -4,7 +4,6 @@
 #include "lab/app/numbers/fault_results.h"
 #include "lab/app/view/caption.h"
 #include "lab/app/view/live_panel.h"
-#include "lab/app/view/page.h"
 #include "sim/engine/trace.h"
 
 static const char *name_fault_period(struct frame_context *frame, const struct fault_result *result)

@@ -5,7 +5,6 @@
 
 #include "lab/app/building/building.h"
 #include "lab/app/menus/faults.h"
-#include "lab/app/model/variants.h"
 #include "lab/modes/sandbox/suggestions.h"
 #include "lab/app/view/live.h"
 #include "lab/world_edit/add.h"

@@ -5,7 +5,6 @@
 #include "lab/base/errors.h"
 #include "lab/output/export/run_chart_state.h"
 #include "lab/base/files/output_file.h"
-#include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/session_state.h"
 #include "lab/output/export/svg.h"

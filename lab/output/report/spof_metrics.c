@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/files/alloc.h"
 #include "lab/base/files/grow.h"
 #include "lab/output/report/spof.h"
 

@@ -65,8 +65,7 @@ void syntax_hint_explain(const struct command *command, struct error *error)
 
 bool syntax_hint_check_braces(const struct command *command, struct error *error)
 {
-    for (uint16_t i = 1; strcmp(command_word(command, 0), "route") == 0 && i < command->count;
-         i++) {
+    for (uint16_t i = 1; command_word_is(command, 0, "route") && i < command->count; i++) {
         const char *word = command_word(command, i);
         if (!command->words[i].quoted && word[0] != 0 && word[strlen(word) - 1] == '{')
             return error_set(error, &route_braces, i, NULL);
@@ -77,8 +76,7 @@ bool syntax_hint_check_braces(const struct command *command, struct error *error
 void syntax_hint_explain_step(const struct command *command, struct error *error)
 {
     const char *word = command_word(command, 0);
-    bool is_step =
-        word_listed(word, "if for after-commit") || strcmp(command_word(command, 1), "=") == 0;
+    bool is_step = word_listed(word, "if for after-commit") || command_word_is(command, 1, "=");
     for (unsigned type = 0; type < STEP_TYPES; type++)
         is_step |= word[0] != 0 && strcmp(step_syntax[type].keyword, word) == 0;
     if (error->word == 0 && (is_step || word_listed(word, "{ }")))

@@ -7,7 +7,6 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/input_file.h"
 #include "lab/base/files/utf16.h"
-#include "lab/base/words/words.h"
 #include "lab/session/language/text_file.h"
 
 /* Takes ownership of the text. Invalid UTF-16 stays as it is, so its reader reports where it is not

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/session/session_state.h"
 #include "sim/route/definition.h"
 #include "sim/sql/table_events.h"

@@ -9,7 +9,6 @@
 #include "sim/balancer/hashing.h"
 #include "sim/client/users.h"
 #include "sim/ids.h"
-#include "sim/net/address.h"
 
 #define RING_SAMPLE_WIDTH (UINT32_MAX / 3 / RING_SAMPLES)
 

@@ -4,7 +4,6 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
-#include "lab/base/words/words.h"
 #include "lab/cli/batch.h"
 #include "lab/tools/import/convert.h"
 #include "lab/tools/import/common/project.h"

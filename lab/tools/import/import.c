@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
 #include "lab/tools/import/convert.h"
 #include "lab/tools/import/formats/redis/command_line.h"

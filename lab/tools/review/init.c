@@ -37,7 +37,7 @@ static const char *declared_name(const struct script_line *line, enum kind_id ki
     if (kind == KIND_MACHINE)
         return script_line_is_plain(line, "machine") ? command_word(&line->command, 1) : NULL;
     return script_line_is_plain(line, "add") &&
-                   strcmp(command_word(&line->command, 1), catalog[kind]->name) == 0
+                   command_word_is(&line->command, 1, catalog[kind]->name)
                ? command_word(&line->command, 2)
                : NULL;
 }
@@ -50,8 +50,7 @@ static bool setting_add(struct text *text, const struct script_line *declaration
     struct script_line line;
     struct command last = declaration->command;
     while (script_next(&rest, &line))
-        if (script_line_is_plain(&line, "set") &&
-            strcmp(command_word(&line.command, 1), name) == 0 &&
+        if (script_line_is_plain(&line, "set") && command_word_is(&line.command, 1, name) &&
             command_value_of(&line.command, key))
             last = line.command;
     const char *value = command_value_of(&last, key);

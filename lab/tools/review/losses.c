@@ -6,7 +6,6 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/review/search.h"
 #include "sim/redis/store.h"
-#include "sim/server/server.h"
 #include "sim/engine/ascii.h"
 
 struct fix_description volume_fix_description(const struct review *review, uint32_t id,

@@ -4,13 +4,11 @@
  */
 #include "lab/tools/import/import.h"
 #include "lab/base/words/printable.h"
-#include "lab/tools/import/common/plan.h"
 #include "lab/tools/import/common/yaml.h"
 #include "lab/tools/review/search.h"
 #include "lab/tools/review/transactions.h"
 #include "lab/session/runner/runner.h"
 #include "sim/client/client.h"
-#include "sim/server/server.h"
 
 #define CALIBRATION_ROUNDS 5U
 #define CPU_MIN_NS         (MS_NS / 20)

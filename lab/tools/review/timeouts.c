@@ -6,7 +6,6 @@
 #include "lab/base/words/words.h"
 #include "lab/tools/review/search.h"
 #include "sim/server/http/calls.h"
-#include "sim/server/server.h"
 #include "sim/engine/ascii.h"
 
 enum { REDIS_TIMEOUT_MS = 200, TRIAL_TIMEOUT_MS = 500, BLOCKING_MARGIN_MS = 1000 };

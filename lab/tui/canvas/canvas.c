@@ -1,7 +1,6 @@
 /* The grid of cells: writing text into it, reading rows out of it. */
 #include "lab/tui/canvas/canvas.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,7 +1,6 @@
 /* Sparklines, charts and the guess bar, which share their ticks and markers. */
 #include "lab/tui/ui/chart.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/engine/text.h"

@@ -28,7 +28,7 @@ static enum collector collector_of(const struct world *world, uint32_t id)
 
 /* --- taking and giving ---------------------------------------------------------------------- */
 
-static void allocate(struct world *world, uint32_t id, uint64_t bytes)
+void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
 {
     struct heap *heap = heap_of(world, id);
     uint64_t size = parameter_get(world, id, SERVER_HEAP);
@@ -51,7 +51,7 @@ static void allocate(struct world *world, uint32_t id, uint64_t bytes)
 uint32_t heap_take(struct world *world, uint32_t id, uint64_t bytes)
 {
     struct heap *heap = heap_of(world, id);
-    allocate(world, id, bytes);
+    heap_add_garbage(world, id, bytes);
     heap->kept += bytes;
     heap->fresh += bytes;
     return heap->life;
@@ -74,7 +74,7 @@ void heap_give(struct heap *heap, uint64_t bytes, uint32_t taken)
 uint32_t heap_replace(struct world *world, uint32_t id, uint64_t bytes, uint32_t taken)
 {
     struct heap *heap = heap_of(world, id);
-    allocate(world, id, bytes);
+    heap_add_garbage(world, id, bytes);
     if (taken != heap->life) {
         heap_forget_age(heap, bytes, taken);
         heap->fresh = min_u64(heap->fresh + bytes, heap->kept);
@@ -85,18 +85,13 @@ uint32_t heap_replace(struct world *world, uint32_t id, uint64_t bytes, uint32_t
 
 void heap_work(struct world *world, uint32_t id, uint32_t bytes)
 {
-    allocate(world, id, bytes);
+    heap_add_garbage(world, id, bytes);
     heap_of(world, id)->working += bytes;
 }
 
 void heap_worked(struct world *world, uint32_t id, uint32_t bytes)
 {
     heap_of(world, id)->working -= bytes;
-}
-
-void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
-{
-    allocate(world, id, bytes);
 }
 
 void heap_touch_steady_state(struct world *world, uint32_t id)

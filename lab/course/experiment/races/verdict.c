@@ -3,8 +3,6 @@
 
 #include <assert.h>
 
-#include "lab/base/words/words.h"
-
 /* {0} is the request, {1} the line, {2} the route and {3} the error. */
 static const struct {
     const char *name;

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/tui/ui/text.h"
 
 static void append_step_return_value(struct text *to, const struct race_run *run,

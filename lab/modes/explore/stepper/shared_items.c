@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
-#include "lab/base/words/words.h"
 #include "lab/modes/explore/stepper/listing.h"
 #include "lab/session/snapshot/route_command.h"
 #include "sim/redis/store.h"

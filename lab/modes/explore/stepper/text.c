@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
-#include "lab/base/words/words.h"
 #include "lab/course/experiment/headline.h"
 #include "lab/course/experiment/races/route_facts.h"
 #include "lab/course/experiment/races/stall.h"

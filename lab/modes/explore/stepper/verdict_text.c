@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "lab/base/words/markdown.h"
-#include "lab/base/words/words.h"
 #include "lab/modes/explore/stepper/stepper.h"
 
 const char *stepper_get_verdict_label(const struct order_counts *counts, enum language language)

@@ -3,7 +3,6 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/course/lesson/annotations.h"
-#include "lab/course/lesson/run.h"
 #include "lab/output/report/life.h"
 
 #include <stdio.h>

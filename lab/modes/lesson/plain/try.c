@@ -4,7 +4,6 @@
  */
 #include "lab/modes/lesson/plain/lines.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/clock/drive.h"

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "lab/app/model/variants.h"
 #include "lab/app/view/offscreen_picture.h"
 
 enum {

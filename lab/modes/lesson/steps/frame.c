@@ -2,7 +2,6 @@
 #include "lab/modes/lesson/steps/frame.h"
 
 #include "lab/app/clock/drive.h"
-#include "lab/app/input/keys.h"
 #include "lab/app/view/button_row.h"
 #include "lab/app/view/live.h"
 #include "lab/app/view/live_layout.h"

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "lab/app/input/keys.h"
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/modes/lesson/flow/prose_words.h"

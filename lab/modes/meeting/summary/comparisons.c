@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
-
 #define COMPARISON_TOPIC "meeting-comparison"
 
 static struct saved_result make_result_key(const struct saved_attempt *attempt, uint32_t index,

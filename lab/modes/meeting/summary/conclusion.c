@@ -4,7 +4,6 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "sim/engine/minmax.h"
 
 #define CONCLUSION_MAX_COLUMNS 16

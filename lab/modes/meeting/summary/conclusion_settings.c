@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/base/words/markdown.h"
-#include "lab/base/words/words.h"
 #include "lab/modes/meeting/summary/conclusion.h"
 
 enum settings_line {

@@ -5,10 +5,8 @@
 #include "lab/app/open/open.h"
 #include "lab/course/path/home_experiments.h"
 #include "lab/base/paths/content_paths.h"
-#include "lab/base/words/words.h"
 #include "lab/modes/sandbox/list/screen.h"
 #include "lab/session/language/text_file.h"
-#include "lab/session/language/script.h"
 
 #define FEATURED_WORLD "spring-chat.lab"
 /* One system of each kind. Search finds the others, and they also open by name. */

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
-#include "lab/session/language/language.h"
 #include "sim/net/dns.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/way.h"

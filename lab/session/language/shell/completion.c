@@ -101,8 +101,7 @@ static void offer_cluster_arguments(struct shell_completion *completion, unsigne
     else if (completion->prefix[0] == '-')
         offer_words(completion,
                     "--cluster-replicas --cluster-slave --cluster-master-id --cluster-yes");
-    else if (strcmp(command_word(&completion->words, at), "call") == 0 &&
-             completion->words.count > at + 1)
+    else if (command_word_is(&completion->words, at, "call") && completion->words.count > at + 1)
         offer_redis_commands(completion, "", false, at + 2);
     else if (!offer_node_ids(completion) &&
              strcmp(word_from_end(completion, 1), "--cluster-replicas") != 0)
@@ -193,7 +192,7 @@ static void skip_command_prefixes(struct shell_completion *completion, const str
 {
     unsigned at = 0;
     for (;; at++) {
-        if (strcmp(command_word(words, at), "ssh") == 0 && at + 1 < words->count)
+        if (command_word_is(words, at, "ssh") && at + 1 < words->count)
             completion->host = command_word(words, ++at);
         else if (!word_listed(command_word(words, at), "sudo do"))
             break;

@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "sim/engine/minmax.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_tree.h"

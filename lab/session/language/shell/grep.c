@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "sim/shell_tools/file_tree.h"
 
 #define COPIES_MAX 256 /* Limit on copies of a subpattern, since regcomp expands repetitions. */

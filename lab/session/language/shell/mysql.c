@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
 #include "sim/engine/str.h"
 

@@ -1,7 +1,6 @@
 /* Parses, validates and writes the settings that configuration files give to one component. */
 #include "lab/tools/import/common/component_settings.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define LINE_BYTES 1024

@@ -10,7 +10,6 @@
 #include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
 #include "lab/session/language/pasted.h"
-#include "lab/session/language/text_file.h"
 #include "lab/tools/import/common/plan.h"
 #include "lab/tools/import/common/project.h"
 #include "sim/engine/ascii.h"

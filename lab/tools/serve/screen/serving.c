@@ -11,7 +11,6 @@
 #include "lab/tools/serve/serve.h"
 #include "sim/machine/machine.h"
 #include "sim/redis/store.h"
-#include "lab/base/words/verb_words.h"
 #include "lab/session/language/script.h"
 
 /* --- The app and its keys --------------------------------------------------------------------- */

@@ -5,7 +5,6 @@
 #include "lab/tools/import/formats/nginx/nginx.h"
 
 #include <glob.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "lab/tools/import/common/server_defaults.h"

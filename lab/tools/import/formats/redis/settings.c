@@ -122,8 +122,7 @@ static void classify_setting_name(struct settings *settings, struct entry *entry
             is_replica_directive(command, entry) ? LINE_NOT_SIMULATED : LINE_IS_DEFAULT;
         entry->omission = ABOUT_HOST;
         entry->row = -1;
-    } else if (is_simulated && entry->row == STORE_PORT &&
-               strcmp(command_word(command, 1), "0") == 0) {
+    } else if (is_simulated && entry->row == STORE_PORT && command_word_is(command, 1, "0")) {
         entry->outcome =
             LINE_NOT_SIMULATED; /* With port 0, clients connect through TLS or a Unix socket. */
         entry->omission = ABOUT_CONNECTIONS;

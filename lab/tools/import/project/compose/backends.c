@@ -1,8 +1,6 @@
 /* Finds the backends that a service's settings point to, inside or outside the deployment. */
 #include "lab/tools/import/project/compose/backends.h"
 
-#include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/tools/import/project/compose/network.h"
 #include "lab/tools/import/project/compose/addresses.h"
 #include "lab/tools/import/project/compose/redis_roles.h"

@@ -2,7 +2,6 @@
  * Converts a compose file into a world. Each service gets a machine and the component that
  * corresponds to its image, and clients are added at the entry points.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/errors.h"

@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
-#include "lab/tools/import/common/project.h"
 #include "lab/tools/import/formats/nginx/nginx.h"
 #include "lab/tools/import/project/compose/quantities.h"
 #include "lab/tools/import/project/compose/addresses.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/tools/import/common/project.h"
 #include "lab/tools/import/project/compose/shell_syntax.h"
 

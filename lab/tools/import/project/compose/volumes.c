@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/tools/import/project/compose/file.h"
 #include "lab/tools/import/common/project.h"
 #include "sim/engine/ascii.h"

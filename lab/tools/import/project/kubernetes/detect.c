@@ -1,6 +1,5 @@
 /* Recognizes Kubernetes manifests without parsing them. */
 #include "lab/tools/import/project/compose/world.h"
-#include "lab/tools/import/common/project.h"
 
 bool kubernetes_has_objects(const char *text)
 {

@@ -2,7 +2,6 @@
 #include "lab/tools/import/project/spring/applications.h"
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 #include "lab/tools/import/project/spring/boot.h"
 #include "lab/tools/import/project/spring/config_files.h"
 #include "lab/tools/import/project/spring/jvm.h"

@@ -4,8 +4,6 @@
  */
 #include "lab/tools/import/project/spring/boot.h"
 
-#include <strings.h>
-
 #include "lab/base/files/alloc.h"
 
 #define ANY_LATER_VERSION 9999U

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/tools/import/project/compose/redis_roles.h"
 
 /* The evidence for a bus, strongest first. */

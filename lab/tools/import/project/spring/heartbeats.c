@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
-#include "lab/tools/import/common/server_defaults.h"
 #include "lab/tools/import/project/source/numbers.h"
 #include "lab/tools/import/project/spring/code_settings.h"
 

@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#include "lab/base/words/words.h"
 #include "lab/tools/import/project/source/scope.h"
 
 #define LISTENER_CONTAINER "RedisMessageListenerContainer"

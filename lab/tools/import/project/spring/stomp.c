@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/words/words.h"
 
 #define BOOT_SELECTS_EXECUTOR_SINCE 303U
 /* Before this version, Boot's configurer runs last, and so replaces the app's executor() too. */
