@@ -18,20 +18,20 @@ static uint64_t seed_count = 1, first_seed = 1;
 
 /* --- Comparing the two programs --------------------------------------------------------------- */
 
-struct mode {
+struct played_mode {
     void (*open)(struct lab *lab);
     void (*append_state)(struct text *to, struct lab *lab);
 };
 
 struct walk {
-    const struct mode *mode;
+    const struct played_mode *mode;
     struct where place;
     struct lab *lab;
     uint64_t seed, random;
     char history[16384]; /* The steps so far, for the failure message. */
 };
 
-static void walk_begin(struct walk *walk, const struct mode *mode, uint64_t seed)
+static void walk_begin(struct walk *walk, const struct played_mode *mode, uint64_t seed)
 {
     *walk = (struct walk){.mode = mode, .place = place_make(), .seed = seed, .random = seed};
     walk->lab = start_program(&walk->place);
@@ -124,7 +124,7 @@ static void append_level_state(struct text *to, struct lab *lab)
     text_printf(to, "\n%s", design->text);
 }
 
-static const struct mode level_mode = {open_level, append_level_state};
+static const struct played_mode level_mode = {open_level, append_level_state};
 
 /* The steps that run a design come last, because the real levels take long to run. */
 enum { LEVEL_RUNNING_STEPS = 4 };
@@ -232,7 +232,7 @@ static void append_incident_state(struct text *to, struct lab *lab)
     assert_false(to->cut);
 }
 
-static const struct mode incident_mode = {open_incident, append_incident_state};
+static const struct played_mode incident_mode = {open_incident, append_incident_state};
 
 #define VI          "ssh -t app-1 vi " CONFIG KEYS_ENTER
 #define VI_EDITED   VI "o# vi" KEYS_ESCAPE
