@@ -256,11 +256,9 @@ async function load(env) {
       return {};
     },
     preRun: [(/** @type {any} */ made) => Object.assign(made.ENV, env)],
-    /** @param {number} status @param {Error} thrown */
-    quit(status, thrown) {
-      if (thrown.name === 'ExitStatus') worker.exit(status);
-      throw thrown;
-    },
+    // Emscripten reports an exit only if it does not expect the program to go on.
+    noExitRuntime: false,
+    onExit: worker.exit,
   });
 }
 

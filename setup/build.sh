@@ -44,31 +44,19 @@ describe_build_step() {
 }
 
 # configure_preset PRESET: runs CMake in the checkout.
+# The cache holds the paths of the compiler and the libraries, which an upgrade can move, so a failure starts without it.
 configure_preset() {
-    local cache="build/$1/CMakeCache.txt" generator=""
-    if [ -e "$cache" ]; then
-        cmake --preset "$1" && return
-        # The cache holds the libraries' paths, and `brew upgrade` moves a library to a folder with its new version.
-        echo "Configuring failed, so it is repeated without $cache."
-        generator=$(sed -n 's/^CMAKE_GENERATOR:INTERNAL=//p' "$cache")
-        rm "$cache"
-    elif command -v ninja >/dev/null; then
-        generator=Ninja
-    fi
-    cmake --preset "$1" ${generator:+-G "$generator"}
+    cmake --preset "$1" || cmake --preset "$1" --fresh
 }
 
-# try_build PRESET [TARGET...]: configures and builds, with all output in build/PRESET.log.
-try_build() {
+# build PRESET [TARGET...]: configures and builds, with all output in build/PRESET.log. A failure shows the log and ends the script.
+build() {
     local preset=$1 log="$here/build/$1.log" expected="" progress status=0
     shift
     mkdir -p "$here/build"
     : >"$log"
     if [ ! -e "$here/build/$preset/outage" ]; then
-        case "$preset $*" in
-        "release outage") expected=$(expected_seconds 150) ;;
-        "plain outage") expected=$(expected_seconds 400) ;;
-        esac
+        [ "$preset $*" != "release outage" ] || expected=$(expected_seconds 150)
         echo "Building ($preset)${expected:+; the first build takes about $expected seconds} ..." >&2
     fi
     show_progress "$expected" describe_build_step "$log" >/dev/null &
@@ -76,31 +64,9 @@ try_build() {
     (cd "$here" && configure_preset "$preset" &&
         NINJA_STATUS="[%p] " cmake --build --preset "$preset" -j "$(cores)" ${1:+--target "$@"}) >"$log" 2>&1 || status=$?
     stop_progress $progress
-    return $status
-}
+    [ $status != 0 ] || return 0
 
-# print_source_errors PRESET: compiles each file that the log's diagnostics name on its own, and prints the first one's errors.
-# It fails if they all compile, because the batches are then to blame.
-print_source_errors() (
-    cd "$here/build/$1" 2>/dev/null || exit
-    for file in $(grep -oE '(lab|sim)/[A-Za-z0-9_/]+\.c:' "../$1.log" | tr -d : | awk '!seen[$0]++' | head -n 8); do
-        # A file is either compiled alone or included by a batch, whose command has the right options.
-        unit=$(grep -lF "$file\"" batches/*.c 2>/dev/null | head -n 1)
-        command=$(grep -F -- "/${unit:-$file}" compile_commands.json |
-            sed -n 's/^ *"command": "\(.*\) -o .*/\1/p' | sed 's/\\\(.\)/\1/g' | head -n 1)
-        [ -n "$command" ] || continue
-        if ! errors=$(eval "$command"' -o /dev/null -c "$here/$file"' 2>&1); then
-            echo "$errors" >&2
-            exit 0
-        fi
-    done
-    exit 1
-)
-
-# build PRESET [TARGET...]: like try_build, but a failure shows the log and ends the script.
-build() {
-    try_build "$@" && return
-    tail -n 40 "$here/build/$1.log" >&2
-    echo "The build failed; the full log is in $here/build/$1.log" >&2
+    tail -n 40 "$log" >&2
+    echo "The build failed; the full log is in $log" >&2
     exit 3
 }

@@ -1,24 +1,18 @@
-# cmake -DFOLDER=CHECKOUT -DLIST=FILE -DTO=FILE.c -P built_in.cmake
-# Writes the table of lab/base/files/built_in.h.  LIST has one path below FOLDER on each line, in sorted order.
-
-# A question mark could start a trigraph.
-function(escape_c_string variable)
-  string(REPLACE "\\" "\\\\" text "${${variable}}")
-  string(REPLACE "\"" "\\\"" text "${text}")
-  string(REPLACE "?" "\\?" text "${text}")
-  string(REPLACE "\r" "\\r" text "${text}")
-  string(REPLACE "\n" "\\n" text "${text}")
-  set(${variable} "${text}" PARENT_SCOPE)
-endfunction()
-
-file(STRINGS ${LIST} paths ENCODING UTF-8)
-file(WRITE ${TO}.part "#include \"lab/base/files/built_in.h\"\n\nconst struct built_in_file built_in_files[] = {\n")
-foreach(path IN LISTS paths)
-  file(READ "${FOLDER}/${path}" data)
-  string(LENGTH "${data}" bytes)
-  escape_c_string(path)
-  escape_c_string(data)
-  file(APPEND ${TO}.part "    {BUILT_IN_ROOT \"/${path}\", \"${data}\", ${bytes}},\n")
+# Writes BUILT_IN_FILE, which has the table of lab/base/files/built_in.h.
+# The program contains its lessons, incidents, briefs and worlds, so that a copy of the binary works alone.
+file(GLOB_RECURSE CONTENT CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} briefs/* lessons/* on-call/* worlds/*)
+list(FILTER CONTENT INCLUDE REGEX "/(order|book|synonyms|[^./][^/]*\\.(lab|md|yaml|template))$") # This leaves out an editor's backup files.
+# An array's terminating zero keeps it valid for an empty file.
+set(arrays "")
+set(rows "")
+set(index 0)
+foreach(path IN LISTS CONTENT)
+  string(APPEND arrays "static const unsigned char file_${index}[] = {\n#embed \"${CMAKE_SOURCE_DIR}/${path}\" suffix(,)\n0};\n")
+  string(APPEND rows "    {BUILT_IN_ROOT \"/${path}\", (const char *)file_${index}, sizeof file_${index} - 1},\n")
+  math(EXPR index "${index} + 1")
 endforeach()
-file(APPEND ${TO}.part "    {NULL, NULL, 0}};\n")
-file(RENAME ${TO}.part ${TO})
+set(BUILT_IN_FILE ${CMAKE_BINARY_DIR}/built_in_files.c)
+file(CONFIGURE OUTPUT ${BUILT_IN_FILE} @ONLY CONTENT [[#include "lab/base/files/built_in.h"
+@arrays@const struct built_in_file built_in_files[] = {
+@rows@    {}};
+]])

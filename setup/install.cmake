@@ -14,7 +14,7 @@ file(GLOB PAGES README*.md CONTRIBUTING.md)
 install(FILES ${PAGES} DESTINATION ${DOCUMENTS})
 install(DIRECTORY docs DESTINATION ${DOCUMENTS})
 install(FILES LICENSE DESTINATION ${DOCUMENTS} RENAME copyright)
-if(HAS_LUA) # it is linked into the program, so no package of the system brings its licences
+if(NOT APPLE) # Lua is linked into the program, so no package of the system brings its licences
   foreach(package liblua5.1-0-dev lua-cjson-dev lua-bitop-dev)
     install(FILES /usr/share/doc/${package}/copyright DESTINATION ${DOCUMENTS} RENAME copyright.${package} OPTIONAL)
   endforeach()

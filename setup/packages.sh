@@ -2,10 +2,10 @@
 # Nothing here starts a service.  When nothing is missing, no network is used.
 # It runs in macOS's bash, too, which is 3.2.
 
-PLAY_PACKAGES="gcc libc6-dev make ninja-build cmake pkg-config libncurses-dev libuv1-dev libmd4c-dev libunistring-dev libsqlite3-dev libyaml-dev zlib1g-dev liblua5.1-0-dev lua-cjson-dev lua-bitop-dev"
-TEST_PACKAGES="$PLAY_PACKAGES libjansson-dev libcmocka-dev libvterm-dev mold python3 cmark-gfm"
-CHECK_PACKAGES="$TEST_PACKAGES git clang clang-format clang-tidy libclang-rt-dev tshark redis-tools python3-markdown-it python3-venv"
-BREW_PACKAGES="cmake ninja pkgconf ncurses libuv md4c libunistring sqlite libyaml zlib" # for PLAY_PACKAGES on a Mac
+PLAY_PACKAGES="libc6-dev ninja-build pkg-config libncurses-dev libuv1-dev libmd4c-dev libunistring-dev libsqlite3-dev libyaml-dev zlib1g-dev liblua5.1-0-dev lua-cjson-dev lua-bitop-dev"
+TEST_PACKAGES="$PLAY_PACKAGES libjansson-dev libcmocka-dev libvterm-dev mold cmark-gfm"
+CHECK_PACKAGES="$TEST_PACKAGES git binutils clang-22 clang-format-22 clang-tidy-22 libclang-rt-22-dev tshark redis-tools python3-markdown-it"
+BREW_PACKAGES="ninja pkgconf ncurses libuv md4c libunistring sqlite libyaml zlib" # for PLAY_PACKAGES on a Mac
 
 missing_packages() {
     for package in "$@"; do
@@ -37,11 +37,55 @@ require_root() {
     fi
 }
 
-# The browser tests and JavaScript's linters need a newer Node.js than Debian 12 has.
-require_node() {
-    node -e 'process.exit(+(parseInt(process.versions.node) < 26))' 2>/dev/null && return
-    echo "This needs Node.js 26 or later on the PATH. Install it, and try again." >&2
+# refuse_tools SENTENCE: ends the script, and says how to get the tools of environment.yml.
+refuse_tools() {
+    echo "$1" >&2
+    if [ "$(uname)" = Darwin ]; then
+        echo "Update Xcode's Command Line Tools in System Settings, and run: brew install cmake" >&2
+    else
+        echo "Install micromamba (https://mamba.readthedocs.io), and run: setup/with-tools $0" >&2
+    fi
     exit 2
+}
+
+require_compiler() {
+    local version
+    version=$(cmake --version 2>/dev/null | sed -n '1s/^cmake version //p') || true
+    # shellcheck disable=SC2086
+    ${CC:-cc} -std=c23 -fsyntax-only "$here/setup/compiler_probe.c" 2>/dev/null ||
+        refuse_tools "outage needs GCC 16 or Clang 19, and CMake 4.4, but this system's C compiler is older or missing."
+    printf '%s\n' 4.4 "$version" | sort -V -C ||
+        refuse_tools "outage needs CMake 4.4, but this system has ${version:-none}."
+}
+
+require_python() {
+    python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null || refuse_tools "This needs Python 3.15 on the PATH."
+}
+
+require_node() {
+    node -e 'process.exit(+(parseInt(process.versions.node) < 26))' 2>/dev/null || refuse_tools "This needs Node.js 26 on the PATH."
+}
+
+# install_environment FILE: installs a conda environment unless it is up to date, and sets `environment` to its folder.
+# That folder is micromamba's, because clones can share it, and a clone that is mounted from a Mac or Windows cannot hold it.
+install_environment() {
+    local name log="$here/build/environment.log"
+    if ! command -v micromamba >/dev/null; then
+        echo "This needs micromamba (https://mamba.readthedocs.io) on the PATH, which installs ${1#"$here"/}." >&2
+        exit 2
+    fi
+    name=$(sed -n 's/^name: //p' "$1")
+    environment=${MAMBA_ROOT_PREFIX:-${XDG_DATA_HOME:-$HOME/.local/share}/mamba}/envs/$name
+    ! cmp -s "$1" "$environment/installed.yml" || return 0
+
+    echo "Installing ${1#"$here"/} from conda-forge into $environment" >&2
+    mkdir -p "$here/build"
+    if ! micromamba create --yes --prefix "$environment" --file "$1" >"$log" 2>&1; then
+        tail -n 15 "$log" >&2
+        echo "micromamba could not install it; the full log is in $log" >&2
+        exit 2
+    fi
+    cp "$1" "$environment/installed.yml"
 }
 
 apt_as_root() {
@@ -64,7 +108,7 @@ install_on_mac() {
         exit 2
     fi
     if ! command -v brew >/dev/null; then
-        command -v cmake >/dev/null && command -v pkg-config >/dev/null && return 0
+        command -v ninja >/dev/null && command -v pkg-config >/dev/null && return 0
         echo "This needs Homebrew (https://brew.sh), or a manual installation of: $BREW_PACKAGES" >&2
         exit 2
     fi
@@ -91,7 +135,7 @@ install_packages() {
         return
     fi
     if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
-        command -v cmake >/dev/null && command -v pkg-config >/dev/null && return 0
+        command -v ninja >/dev/null && command -v pkg-config >/dev/null && return 0
         echo "This needs Debian 12 or 13 (or a Debian container; see docs/install.md), or a manual installation of: $*" >&2
         exit 2
     fi

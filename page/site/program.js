@@ -14,7 +14,7 @@ Object.assign(globalThis, {self: {location: {href: import.meta.url}}});
 
 // The program's clock moves only between frames, so a picture neither waits for real time nor depends on the machine's speed.
 let clockMs = 0;
-Object.defineProperty(performance, 'now', {value: () => clockMs}); // Node.js 18 refuses an assignment.
+performance.now = () => clockMs;
 
 /** The program on a screen, which plays only when it is asked to. */
 export class Screen {
@@ -103,8 +103,9 @@ export class Program {
         return {};
       },
       preRun: [(/** @type {any} */ made) => Object.assign(made.ENV, ENV)],
-      quit: (/** @type {number} */ status, /** @type {Error} */ thrown) => {
-        if (status) throw thrown;
+      noExitRuntime: false,
+      onExit: (/** @type {number} */ status) => {
+        if (status) throw new Error(`outage ${args.join(' ')} exited with the status ${status}`);
       },
     });
     lab._page_size(rows, columns);

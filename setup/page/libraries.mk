@@ -17,12 +17,12 @@ SQLITE_FLAGS := $(SQLITE_WITHOUT:%=-DSQLITE_OMIT_%) -DSQLITE_THREADSAFE=0 -DSQLI
 
 # Written only when they change: the folder may be shared with other checkouts.
 $(CACHE)/flags: always | $(FETCHED)
-	echo '$(TARGET) $(SQLITE_FLAGS)' | cmp -s - $@ || echo '$(TARGET) $(SQLITE_FLAGS)' >$@
+	echo '$(CC) $(SQLITE_FLAGS)' | cmp -s - $@ || echo '$(CC) $(SQLITE_FLAGS)' >$@
 
 $(CACHE)/sqlite/sqlite3.c: $(FETCHED) $(CACHE)/flags
 	echo "compiling the libraries" >$(OUT)/stage
 	rm -rf $(@D) && mkdir -p $(@D)
-	$(MAKE) -j1 -C $(@D) -f ../sources/sqlite3/main.mk TOP=../sources/sqlite3 BCC="$(CLANG) -w" OPTS="$(SQLITE_FLAGS)" sqlite3.c
+	$(MAKE) -j1 -C $(@D) -f ../sources/sqlite3/main.mk TOP=../sources/sqlite3 BCC="clang -w" OPTS="$(SQLITE_FLAGS)" sqlite3.c
 $(CACHE)/sqlite3.o: $(CACHE)/sqlite/sqlite3.c
 	$(CC) -Oz -w $(SQLITE_FLAGS) -c $< -o $@
 
@@ -41,7 +41,7 @@ libraries: $(LIBRARIES)
 LIBRARY_HEADERS := -isystem $(CACHE)/sqlite -isystem $(SOURCES)/md4c/src -isystem $(SOURCES)/libyaml/include \
   -isystem $(SOURCES)/zlib -isystem $(SOURCES)/lua5.1/src -idirafter $(SOURCES)/libunistring/lib
 $(CACHE)/libyaml/%.o: LIBRARY_FLAGS := -DYAML_VERSION_STRING='""' -DYAML_VERSION_MAJOR=0 -DYAML_VERSION_MINOR=0 -DYAML_VERSION_PATCH=0
-$(CACHE)/lua5.1/%.o: LIBRARY_FLAGS := $(LONGJMP) -ffp-contract=off
+$(CACHE)/lua5.1/%.o: LIBRARY_FLAGS := -ffp-contract=off
 $(CACHE)/lua-cjson/%.o: LIBRARY_FLAGS := -DNDEBUG
 $(CACHE)/zlib/%.o: LIBRARY_FLAGS := -DNO_GZIP -DDYNAMIC_CRC_TABLE
 

@@ -2,12 +2,12 @@
 # OUTAGE_PAGE_CACHE names a folder for the libraries that several checkouts may share.
 # OUTAGE_SITE_URL is the address at which the page will be published, for the sitemap and link previews.
 
-PAGE_PACKAGES="emscripten make cmake libc6-dev patch tcl xz-utils bzip2 zip ca-certificates fonts-nanum fonts-dejavu-core python3-pil python3-fonttools python3-brotli"
-PAGE_BYTES_MOST=3000000 # with gzip: all that is loaded before the lab works
+PAGE_PACKAGES="make libc6-dev patch tcl xz-utils bzip2 zip ca-certificates fonts-nanum fonts-dejavu-core python3-pil python3-fonttools python3-brotli"
+PAGE_BYTES_MOST=3300000 # with gzip: all that is loaded before the lab works
 
-# A node from elsewhere brings its own npm, and Debian's would remove it.
 install_page_packages() {
-    install_packages $PAGE_PACKAGES "$@" $(command -v npm >/dev/null || echo npm)
+    require_compiler
+    install_packages $PAGE_PACKAGES "$@"
 }
 
 page_modules() {
@@ -40,6 +40,7 @@ describe_page_step() {
 # Builds with its progress, and shows the log when it fails.
 build_page() {
     local log="$here/build/page.log" expected="" progress status=0
+    install_environment "$here/setup/page/environment.yml"
     mkdir -p "$here/build/page-work"
     : >"$here/build/page-work/stage"
     if [ ! -e "$here/build/page/outage.xz" ]; then
@@ -49,7 +50,7 @@ build_page() {
 
     show_progress "$expected" describe_page_step >/dev/null &
     progress=$!
-    (cd "$here" && page_steps) >"$log" 2>&1 || status=$?
+    (cd "$here" && PATH="$environment/bin:$PATH" page_steps) >"$log" 2>&1 || status=$?
     stop_progress $progress
 
     if [ $status != 0 ]; then
