@@ -79,9 +79,6 @@ struct metric_ref {
 bool world_metric(const struct world *world, const char *name, struct metric_ref *to,
                   struct error *error);
 bool world_read(struct world *world, struct metric_ref metric, struct value *value);
-/* Unlike world_read, this reads a metric that cannot be measured in this setup as 0, as 0.6.0 did.
- * It still returns false for a metric that has no value yet. */
-bool world_read_or_zero(struct world *world, struct metric_ref metric, struct value *value);
 
 /* The row behind it: unit, help. */
 const struct metric *world_metric_row(const struct world *world, struct metric_ref metric);

@@ -273,8 +273,7 @@ static bool option_take(void *user, const struct manual_row *option, const char 
         run->lists_differences = true;
         return true;
     case 'k':
-    case 'n':
-        run->outputs.keeps_values = option->letter == 'k';
+        run->outputs.keeps_values = true;
         return true;
     default:
         return output_take(run, option->name, value);

@@ -78,8 +78,8 @@ struct standing {
     uint32_t reviews;       /* remembered in a row: 0..4 */
 };
 bool progress_standing(struct progress *progress, const char *lesson, struct standing *standing);
-/* The lesson was kept under the id `before`: copies its records to the id `lesson`. */
-bool progress_renamed(struct progress *progress, const char *before, const char *lesson);
+/* Completes the migration for users' lessons, which needs the ids of all lessons that are listed. */
+void progress_migrate_lesson_ids(struct progress *progress, const char *const ids[], uint32_t count);
 
 /* --- guesses ---------------------------------------------------------------------------------- */
 

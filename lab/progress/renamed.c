@@ -1,5 +1,8 @@
 /* Migrates the records of a user's lesson, whose id lacked its course in 0.1.0. That cannot happen
  * when the file opens, because the new id is unknown until the lesson's folder is opened. */
+#include <stdio.h>
+#include <string.h>
+
 #include "lab/progress/rows.h"
 
 /* The originals stay for the notes of their meeting. The copies belong to no meeting, because its
@@ -20,7 +23,7 @@ static const char *const copies[] = {
     "UPDATE result SET words='lesson ' || ?2 WHERE topic='position' AND words='lesson ' || ?1",
 };
 
-bool progress_renamed(struct progress *progress, const char *before, const char *lesson)
+static bool copy_lesson_records(struct progress *progress, const char *before, const char *lesson)
 {
     if (!progress_takes(progress) || !store_begin(progress))
         return false;
@@ -34,4 +37,25 @@ bool progress_renamed(struct progress *progress, const char *before, const char 
         sqlite3_finalize(statement);
     }
     return store_end(progress, copied);
+}
+
+static bool is_listed_id(const char *id, const char *const ids[], uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (strcmp(ids[i], id) == 0)
+            return true;
+    return false;
+}
+
+/* `01-mine@course` was `01-mine`. If a lesson has that id today, the records belong to that one. */
+void progress_migrate_lesson_ids(struct progress *progress, const char *const ids[], uint32_t count)
+{
+    struct standing standing;
+    for (uint32_t i = 0; i < count; i++) {
+        char before[SAVED_LESSON_BYTES];
+        snprintf(before, sizeof before, "%.*s", (int)strcspn(ids[i], "@"), ids[i]);
+        if (!is_listed_id(before, ids, count) && !progress_standing(progress, ids[i], &standing) &&
+            progress_standing(progress, before, &standing))
+            copy_lesson_records(progress, before, ids[i]);
+    }
 }

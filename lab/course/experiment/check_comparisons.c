@@ -72,26 +72,10 @@ static void check_claim(const struct comparison_check *check, const struct trade
         report_comparison_error(check, &error, claim->line);
 }
 
-/* A user's file may keep the six rows that earlier releases allowed. */
-static void check_listed_options(const struct comparison_check *check,
-                                 const struct tradeoffs *table)
-{
-    static const struct error_code too_many = {
-        .message = {{"a built-in answer shows at most {0} options; mark the others `unlisted`",
-                     "내장 답변의 선택지는 최대 {0}개입니다. 나머지에는 `unlisted`를 붙이세요"}}};
-    struct error error;
-    if (!check->experiment->is_built_in || table->option_count <= TRADEOFFS_BUILT_IN_OPTIONS)
-        return;
-
-    error_set(&error, &too_many, 0, GROUPED(TRADEOFFS_BUILT_IN_OPTIONS));
-    report_comparison_error(check, &error, table->options[TRADEOFFS_BUILT_IN_OPTIONS].line);
-}
-
 static void check_tradeoffs_table(struct comparison_check *check, const struct tradeoffs *table)
 {
     const struct experiment_result *results[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS] = {{0}};
     struct error error;
-    check_listed_options(check, table);
     for (int option = 0; option < table->option_total; option++)
         for (int column = 0; column < table->column_total; column++) {
             const struct tradeoffs_cell cell = {option, column};

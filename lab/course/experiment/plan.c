@@ -386,8 +386,7 @@ static bool parse_fault_key(const struct experiment *experiment, const char *key
     fault->action = experiment_find_named_action(experiment, key);
     if (fault->action != EXPERIMENT_NONE)
         return true;
-    if ((key[0] == 'r' || key[0] == experiment->actions[EXPERIMENT_REPAIR].key[0]) &&
-        experiment_find_action(experiment, key) == EXPERIMENT_NONE) {
+    if (key[0] == 'r') {
         fault->action = EXPERIMENT_REPAIR;
         fault->repaired = experiment_find_action(experiment, key + 1);
         if (!key[1] || fault->repaired != EXPERIMENT_NONE)
@@ -467,7 +466,7 @@ void plan_append_fault_key(struct text *to, const struct experiment *experiment,
     if (action->name)
         text_add(to, action->name);
     else
-        text_add(to, fault->action == EXPERIMENT_REPAIR ? "r" : action->key);
+        text_add(to, action->key);
     if (fault->repaired != EXPERIMENT_NONE)
         text_add(to, experiment->actions[fault->repaired].key);
 }

@@ -12,7 +12,7 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/session.h"
 
-#define SCREEN_KEYS         "jkqsuy" /* The other keys of the screen are not lowercase letters. */
+#define SCREEN_KEYS         "jkqrsuy" /* The other keys of the screen are not lowercase letters. */
 #define UNSUPPORTED_COLUMNS 36       /* The reason must fit beside a row's label. */
 
 /* --- Commands --------------------------------------------------------------------------------- */
@@ -324,9 +324,6 @@ static bool read_action_line(struct experiment_loader *loader)
     if (experiment_find_action(experiment, key) != EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, key, NULL);
     action.key[0] = key[0];
-    /* Released files use this key for an action, so the repair moves to another key. */
-    if (key[0] == 'r')
-        experiment->actions[EXPERIMENT_REPAIR].key[0] = 'F';
     if (!loader_read_label(loader, &action.role_label))
         return false;
     for (;;) {

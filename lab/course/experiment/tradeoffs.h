@@ -10,8 +10,7 @@
 #include "lab/course/experiment/run.h"
 
 /* A screen shows at most this many options and columns. */
-#define TRADEOFFS_LISTED_OPTIONS   6
-#define TRADEOFFS_BUILT_IN_OPTIONS 5
+#define TRADEOFFS_LISTED_OPTIONS   5
 #define TRADEOFFS_LISTED_COLUMNS   5
 #define TRADEOFFS_OPTIONS          8
 #define TRADEOFFS_COLUMNS          8

@@ -13,6 +13,7 @@
 #include "lab/modes/explore/stepper/stepper.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/version.h"
 
 #define MAX_LINK_ARGUMENTS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + SCRIPT_FIELDS_MAX + 4)
 
@@ -200,6 +201,14 @@ static void drop_invalid_parts(struct explore_request *request, const char **arg
     }
 }
 
+/* Up to 0.16.0, links of `commit` named its restart `r`, which now always means a repair. */
+static void migrate_link_argument(const struct address *address, const char *name, char *argument)
+{
+    if (address->version[0] && version_is_older(address->version, "0.16.1") &&
+        strcmp(name, "commit") == 0 && strncmp(argument, "r@", 2) == 0)
+        argument[0] = 'o';
+}
+
 bool explore_open_from_address(struct model *model, const struct address *address,
                                struct text *dropped)
 {
@@ -208,8 +217,10 @@ bool explore_open_from_address(struct model *model, const struct address *addres
     int count = 0;
     for (;
          count < MAX_LINK_ARGUMENTS && text_list_next(&list, arguments[count], sizeof arguments[0]);
-         count++)
+         count++) {
+        migrate_link_argument(address, arguments[0], arguments[count]);
         pointers[count] = arguments[count];
+    }
     struct explore_request request = {.name = arguments[0],
                                       .arguments = pointers + 1,
                                       .tour = address->tour,

@@ -251,9 +251,9 @@ const char *record_text(const struct model *model, const struct question_record 
         return record->wordings[model->language].question;
     if (question)
         return question->words;
-    return record->answer.asked[0]
-               ? record->answer.asked
-               : tr(model->language, "Question from an older version.", "이전 버전의 질문입니다.");
+    if (record->answer.asked[0])
+        return record->answer.asked;
+    return record->answer.question;
 }
 
 void record_add_value(struct text *out, const struct model *model,

@@ -31,9 +31,6 @@ static void part_metrics(struct json *json, struct world *world, uint32_t id)
     struct value value;
     for (unsigned i = 0; i < component_metric_count(world, id); i++) {
         bool known = fleet_read_metric(world, id, i, metric_observe, &value);
-        /* Scripts index the keys of earlier versions, so an unmeasurable metric keeps its key. */
-        if (!known && !metric_read(world, id, i, &value))
-            continue;
         text_clear(&full);
         text_printf(&full, "%s.%s", component_at(world, id)->name,
                     component_metric_name(world, id, i));
@@ -48,7 +45,7 @@ static void peak_metrics(struct json *json, struct session *session, struct worl
     struct value value;
     const char *name;
     for (uint32_t i = 0; (name = session_peak_name(session, i)); i++)
-        if (world_metric(world, name, &metric, &error) && world_read_or_zero(world, metric, &value))
+        if (world_metric(world, name, &metric, &error))
             value_or_null_put(json, name, world_read(world, metric, &value) ? &value : NULL);
 }
 
@@ -207,8 +204,7 @@ static void row_put(FILE *file, struct session *session, uint32_t i, const char 
     if (labelled && (strlen(variant->name) != label || memcmp(variant->name, watched, label) != 0))
         return;
     const char *name = labelled ? watched + label + 1 : watched;
-    if (!world_metric(variant->world, name, &metric, &error) ||
-        !world_read_or_zero(variant->world, metric, &value))
+    if (!world_metric(variant->world, name, &metric, &error))
         return;
     text_add_decimal(&text, (int64_t)session_now(session), 9);
     const char *const cells[] = {words, variant->name, name};

@@ -204,7 +204,7 @@ bool act_share(struct session *session, struct call *call)
     bool makes_link = link_page() && call->source == SOURCE_TYPED;
     const char *last = command_word(command, command->count - 1u);
     bool hide_values = strcmp(last, "keep-values") != 0;
-    bool has_option = !hide_values || strcmp(last, "no-values") == 0;
+    bool has_option = !hide_values;
     bool has_path = !makes_link || command->count > 1u + has_option;
     if (has_path && !need_count(command, 2u + has_option, 2u + has_option,
                                 lab_command_find("share")->usage, call->error))

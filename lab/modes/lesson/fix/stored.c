@@ -2,12 +2,11 @@
  * Saves the tried rows of the Fix table with the current attempt, and the learner's own fix for
  * later attempts.
  *
- * Each stored line is a command, and all of them apply together, as --plain and earlier releases
- * expect. Tried rows are therefore stored as comments, such as "# tried =aof,@2a+@3b" or "# tried 0
+ * Each stored line is a command, and all of them apply together, as --plain expects.
+ * Tried rows are therefore stored as comments, such as "# tried =aof,@2a+@3b" or "# tried 0
  * set shop queue=5". An author may change or reorder the options, so an option is stored by its
- * name. An option without a name is stored as a hash of its commands, as all options were in
- * releases up to 0.10.0. Only the changes are stored, because running them again gives the same
- * results.
+ * name. An option without a name is stored as a hash of its commands. Only the changes are
+ * stored, because running them again gives the same results.
  */
 #include <assert.h>
 #include <stdlib.h>

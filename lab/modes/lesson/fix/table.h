@@ -27,7 +27,7 @@
 /* A change is a set of sources, each with its commands, followed by the learner's own commands.
  * Source number i is option i + 1, except for these two. */
 #define SOURCE_SOLUTION    FIX_MAX_OPTIONS       /* The lesson's `reveal` lines. */
-#define SOURCE_STORED      (FIX_MAX_OPTIONS + 1) /* Changes from --plain or from an earlier release. */
+#define SOURCE_STORED      (FIX_MAX_OPTIONS + 1) /* Changes from --plain. */
 #define FIX_SOURCES        (FIX_MAX_OPTIONS + 2)
 #define SOURCE_BIT(source) (UINT32_C(1) << (source))
 

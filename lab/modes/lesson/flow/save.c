@@ -61,30 +61,20 @@ static void take_standing(struct home *home, uint32_t at, const struct standing 
     }
 }
 
-/* 0.1.0 kept a lesson of the user by its folder's name alone: `01-mine` of what is `01-mine@course`
- * now.  Where the program has a lesson of that name, the records are of that one. */
-static bool find_standing(const struct model *model, const char *id, struct standing *standing)
-{
-    char before[SAVED_LESSON_BYTES];
-    if (progress_standing(model->progress, id, standing))
-        return true;
-    snprintf(before, sizeof before, "%.*s", (int)strcspn(id, "@"), id);
-    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
-        if (strcmp(home_of(model)->lessons[i]->id, before) == 0)
-            return false;
-    return strcmp(before, id) != 0 && progress_standing(model->progress, before, standing) &&
-           progress_renamed(model->progress, before, id) &&
-           progress_standing(model->progress, id, standing);
-}
-
 void save_home(struct model *model)
 {
     struct home *home = home_of(model);
     struct standing standing;
     uint64_t newest_ms = 0, now_ms = wall_ms(model);
+    const char *ids[HOME_LESSONS];
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        ids[i] = home->lessons[i]->id;
+    if (model->progress)
+        progress_migrate_lesson_ids(model->progress, ids, home->lesson_count);
+
     home->go_on = home->review = 0;
     for (uint32_t i = 0; model->progress && i < home->lesson_count; i++)
-        if (find_standing(model, home->lessons[i]->id, &standing) &&
+        if (progress_standing(model->progress, home->lessons[i]->id, &standing) &&
             !is_of_meeting(model, &standing))
             take_standing(home, i, &standing, now_ms, &newest_ms);
 }

@@ -29,10 +29,10 @@ const char *study_notes_get_lab_question(const struct conclusion *conclusion);
 const char *study_notes_get_reworded_question(const struct study_question *question);
 /* Appends the address that opens the steps of the fix. Returns false if there is none. */
 bool study_notes_append_steps_address(struct text *to, const struct study_question *question);
-/* Returns whether the summary must contain the steps, because no link opens them. This applies to
- * users' own experiments, and to the meetings of 0.12.0 and earlier. */
+/* Returns whether the summary must contain the steps, because no link opens them, as with
+ * users' own experiments. */
 bool study_notes_include_steps(const struct conclusion *conclusion);
-/* Returns false for a story, whose question repeats its scenario. Older meetings keep theirs. */
+/* Returns false for a story that has reached its conclusion, which makes the scenario redundant. */
 bool study_notes_include_scenario(const struct lesson *lesson, const struct conclusion *conclusion);
 /* Appends the fixes that the group ran. */
 void study_notes_append_choices(struct text *to, const struct recap *recap, const char *separator);

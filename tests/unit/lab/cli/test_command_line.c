@@ -50,7 +50,7 @@ static void each_option_appears_in_the_help(void **unused)
         0);
     assert_string_equal(output, "");
     assert_int_equal(sh("$O run --help"), 0);
-    assert_non_null(strstr(output, "--no-values"));
+    assert_non_null(strstr(output, "--keep-values"));
 }
 
 static void help_fits_on_a_screen(void **unused)

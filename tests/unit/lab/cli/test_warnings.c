@@ -295,7 +295,6 @@ static void an_unmeasured_metric_has_no_value(void **unused)
 
 #define HTTP_USERS WEB "add client u on b to=web rate=5/s\n"
 
-/* Version 0.6.0 printed 0 for these metrics, so scripts and world files refer to them. */
 static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
 {
     (void)unused;
@@ -340,12 +339,12 @@ static void printing_a_component_lists_its_metrics(void **unused)
     expect_output("a.cpu ");
 }
 
-static void a_metric_without_a_value_yet_is_still_omitted(void **unused)
+static void a_metric_without_a_value_yet_is_null(void **unused)
 {
     (void)unused;
     const char *idle = WEB "add client u on b to=web rate=0/s\nrun 1s\nexpect u.latency_p99 < 1s";
     assert_int_equal(run_outage("run --json", idle), 1);
-    assert_int_equal(count_in_output("\"u.latency_p99\":"), 0);
+    expect_output("\"u.latency_p99\":null");
 }
 
 static void spring_properties_are_accepted(void **unused)
@@ -432,7 +431,7 @@ int main(void)
         cmocka_unit_test(an_unmeasured_metric_has_no_value),
         cmocka_unit_test(an_unmeasured_metric_keeps_its_name_in_every_output),
         cmocka_unit_test(printing_a_component_lists_its_metrics),
-        cmocka_unit_test(a_metric_without_a_value_yet_is_still_omitted),
+        cmocka_unit_test(a_metric_without_a_value_yet_is_null),
         cmocka_unit_test(spring_properties_are_accepted),
         cmocka_unit_test(errors_suggest_a_working_alternative),
         cmocka_unit_test(shipped_worlds_have_no_warnings),

@@ -91,6 +91,7 @@ static void assert_older_links_open(struct lab *lab)
 {
     static const char *const rows[][2] = {
         {"#explore=keep-alive&v=0.15.0", OLDER},
+        {"#explore=commit,r@10.9s&v=0.15.0", OLDER},
         {"#explore=keep-alive&v=" OUTAGE_VERSION, ""},
         {"#explore=keep-alive", ""},
         {"#explore=persistence,question=size,data=2GB&step=tradeoffs&v=0.15.0", OLDER},

@@ -461,8 +461,8 @@ static void a_row_whose_event_was_lost_counts_once(void **state)
 
 static void a_span_has_its_own_harm_and_line(void **state)
 {
-    const struct impact before = {.lost = 9, .failed = 100};
-    struct impact after = {5, 1300, 30, 50, 2, .downtime_ns = 12340 * MS_NS};
+    const struct impact before = {9, 100, 40, 7, 3, .downtime_ns = 2 * SECOND_NS};
+    struct impact after = {5, 1300, 70, 57, 5, .downtime_ns = 14340 * MS_NS};
     char line[200];
     (void)state;
 
@@ -471,7 +471,7 @@ static void a_span_has_its_own_harm_and_line(void **state)
     impact_append_line(&TEXT(line), &span, LANGUAGE_EN);
     assert_string_equal(line, "1,200 failed, 30 logged out, 50 slow, 2 wrong, 12.3 s of downtime");
 
-    after = (struct impact){.lost = 10, .downtime_ns = SECOND_NS, .is_down = true};
+    after = (struct impact){.lost = 10, .downtime_ns = 3 * SECOND_NS, .is_down = true};
     span = impact_between(&before, &after);
     impact_append_line(&TEXT(line), &span, LANGUAGE_KO);
     assert_string_equal(line, "유실 1건, 복구되지 않음");

@@ -235,7 +235,7 @@ static void test_run_prints_a_link_that_plain_mode_opens(void **state)
     char output[8192] = "";
     (void)state;
     FILE *pipe_stream = popen("link=$(\"$OUTAGE_PROGRAM\" run one-redis --until 2s --share a.lab "
-                              "--no-values | tail -n 1) && echo \"$link\" && "
+                              "| tail -n 1) && echo \"$link\" && "
                               "echo 'print world.time' | \"$OUTAGE_PROGRAM\" --plain \"$link\"",
                               "r");
     assert_true(pipe_stream && fread(output, 1, sizeof output - 1, pipe_stream) > 0);

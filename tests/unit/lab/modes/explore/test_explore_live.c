@@ -296,19 +296,6 @@ static void a_component_offers_its_own_fault_or_repair(void **state)
     close_lab(lab);
 }
 
-static void an_action_bound_to_r_moves_repair_to_another_key(void **state)
-{
-    struct lab *lab = open_first_frame(SMALL_EXPERIMENT "action r \"Crash\" kill cache\n", 120, 40);
-    (void)state;
-    type_and_skip(lab, "r");
-    assert_shows(lab, "F  Start cache");
-    type_and_skip(lab, "F");
-    assert_shows(lab, "Orders are succeeding");
-    type(lab, "y");
-    assert_non_null(strstr(lab->model.answer, " r@2s rr@6s @10s"));
-    close_lab(lab);
-}
-
 static void a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone(void **state)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
@@ -377,7 +364,6 @@ int main(void)
         cmocka_unit_test(a_file_names_or_omits_its_charts),
         cmocka_unit_test(each_row_resolves_a_role_for_itself),
         cmocka_unit_test(a_component_offers_its_own_fault_or_repair),
-        cmocka_unit_test(an_action_bound_to_r_moves_repair_to_another_key),
         cmocka_unit_test(a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone),
         cmocka_unit_test(text_output_shows_phases_and_metrics_at_any_time),
     };

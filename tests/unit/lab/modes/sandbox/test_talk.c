@@ -127,6 +127,23 @@ static void going_back_and_free_play_keep_the_figures(void **state)
     close_lab(lab);
 }
 
+static void a_stop_that_names_nothing_keeps_the_earlier_choice_when_reached_backwards(void **)
+{
+    struct lab *lab = open_talk(FLASH_SALE "rdb: at 1s say \"First\" select=orders\n"
+                                           "at 2s say \"Second\"\n"
+                                           "aof: at 3s say \"Third\" select=cache\n");
+    play_to_next_stop(lab);
+    play_to_next_stop(lab);
+    assert_string_equal(lab->model.selected, "cache");
+    assert_shows(lab, "● aof");
+
+    type_and_wait(lab, "[");
+    assert_shows(lab, "Second");
+    assert_string_equal(lab->model.selected, "orders");
+    assert_shows(lab, "● rdb");
+    close_lab(lab);
+}
+
 static void a_sentence_stays_text(void **state)
 {
     (void)state;
@@ -278,6 +295,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(say_lines_alone_turn_a_file_into_a_talk),
         cmocka_unit_test(going_back_and_free_play_keep_the_figures),
+        cmocka_unit_test(a_stop_that_names_nothing_keeps_the_earlier_choice_when_reached_backwards),
         cmocka_unit_test(a_sentence_stays_text),
         cmocka_unit_test(limits_are_refused),
         cmocka_unit_test(the_examples_fit_every_screen_and_play_by_taps),

@@ -34,6 +34,8 @@ static const char tiers[] = HOSTS
     "add server web on a calls=api,redis retry=2 calls_timeout=30s\n"
     "add client users on u to=web op=http rate=20/s retry=3\n"
     "add client staff on u to=admin op=http rate=1/s\n";
+static const char limited_redis[] = HOSTS
+    "add store redis on a memory_limit=64MiB\nadd client app on u to=redis rate=20/s\n";
 
 static const char *const systems[] = {
     one_server, payment, chat, pods, tiers, "", "machine a\n",
@@ -196,7 +198,8 @@ static void a_change_has_these_commands(void **state)
                  {tiers, "circuit-breaker", "api", "set web breaker=yes"},
                  {tiers, "server-alone", "stock", "route page \"call lb\""},
                  {tiers, "server-alone", "api", "set web calls=lb,redis"},
-                 {tiers, "no-retries", "users", NULL}};
+                 {tiers, "no-retries", "users", NULL},
+                 {limited_redis, "redis-eviction", "redis", "set redis maxmemory=32768kb"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct session *session = open_system(cases[i].script);
