@@ -5,7 +5,6 @@
 #ifndef LAB_VERSION_H
 #define LAB_VERSION_H
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #ifndef OUTAGE_VERSION /* of the results */

@@ -32,6 +32,7 @@ function scan(file,    line, rest, words, in_enum, in_function, prefix, n, list,
     if (file in scanned) return
     scanned[file]
     while ((getline line <file) > 0) {
+        sub(/^\[\[[^]]*\]\] /, "", line)
         if (in_enum && line ~ /^#define/) {
             prefix = match(line, /[A-Z_]+##/) ? substr(line, RSTART, RLENGTH - 2) : ""
         } else if (in_enum && line ~ /^#include/) { # A table with one enumerator in each row.
@@ -42,7 +43,7 @@ function scan(file,    line, rest, words, in_enum, in_function, prefix, n, list,
         } else if (in_enum) {
             enumerators(file, line)
             in_enum = line !~ /^ *}/
-        } else if (line ~ /^ +enum( [a-z_0-9]+)? \{/) { # Inside a struct, its enumerators still have file scope.
+        } else if (line ~ /^ +enum( [a-z_0-9]+)?( : [a-z_0-9]+)? \{/) { # Inside a struct, its enumerators still have file scope.
             in_enum = line !~ /}/
             if (file ~ /\.h$/ || !in_function) enumerators(file, substr(line, index(line, "{") + 1))
             else enumerators(file, substr(line, index(line, "{") + 1), "macro:") # Only a header's macro clashes with a local name.
@@ -59,8 +60,8 @@ function scan(file,    line, rest, words, in_enum, in_function, prefix, n, list,
             declare(file, "macro:" words[2])
             if (file ~ /\.h$/) declare(file, words[2])
             else undefine[file] = undefine[file] "#undef " words[2] "\n"
-        } else if (line ~ /^(typedef |static |const )*(struct|union|enum)( [a-z_0-9]+)? ?\{/) {
-            if (match(line, /(struct|union|enum) [a-z_0-9]+ ?\{/) && split(substr(line, RSTART), words, /[ {]/)) {
+        } else if (line ~ /^(typedef |static |const )*(struct|union|enum)( [a-z_0-9]+)?( : [a-z_0-9]+)? ?\{/) {
+            if (match(line, /(struct|union|enum) [a-z_0-9]+( : [a-z_0-9]+)? ?\{/) && split(substr(line, RSTART), words, /[ {]/)) {
                 declare(file, "tag:" words[2])
                 if (words[1] == "enum") enum_in[file, words[2]]
                 else is_struct[words[2]]
@@ -74,7 +75,7 @@ function scan(file,    line, rest, words, in_enum, in_function, prefix, n, list,
             declare(file, words[2])
         } else if (line !~ /^(#|_Static_assert|static_assert)/) {
             while (line ~ /^static [^(=;{]*$/ && (getline rest <file) > 0) line = line rest # The name is on the next line.
-            if (file ~ /\.h$/ || line ~ /^(})|(^| )(static|HOT|typedef) /) declarators(file, line)
+            if (file ~ /\.h$/ || line ~ /^(})|(^| )(static|constexpr|HOT|typedef) /) declarators(file, line)
         }
     }
     close(file)

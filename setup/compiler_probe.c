@@ -7,4 +7,8 @@
 #error "GCC 16 or later is required."
 #endif
 
-constexpr int probe = 0;
+int main(void)
+{
+    constexpr int status = 0;
+    return status;
+}

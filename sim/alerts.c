@@ -29,12 +29,11 @@ static bool copy_with_expr_pair(const struct command *command, struct command *p
     return true;
 }
 
-bool act_alert(struct world *world, const struct command *command, struct text *answer,
+bool act_alert(struct world *world, const struct command *command, struct text *,
                struct error *error)
 {
     static const char usage[] = "alert NAME \"EXPR\" for=30s";
     struct command pairs;
-    (void)answer;
     if (!need_count(command, 3, COMMAND_WORDS, usage, error))
         return false;
     for (uint16_t i = 3; i < command->count; i++) { /* Rejects an unquoted expression. */
@@ -51,12 +50,11 @@ bool act_alert(struct world *world, const struct command *command, struct text *
     return false;
 }
 
-bool act_silence(struct world *world, const struct command *command, struct text *answer,
+bool act_silence(struct world *world, const struct command *command, struct text *,
                  struct error *error)
 {
     static const char usage[] = "silence ALERT for 1h";
     uint64_t duration_ns;
-    (void)answer;
     if (!need_count(command, 4, 4, usage, error))
         return false;
     uint32_t alert = need_component(world, command, 1, error);

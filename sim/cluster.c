@@ -27,13 +27,12 @@ static bool parse_cluster_nodes(struct world *world, const char *names, uint16_t
     return true;
 }
 
-bool act_cluster(struct world *world, const struct command *command, struct text *answer,
+bool act_cluster(struct world *world, const struct command *command, struct text *,
                  struct error *error)
 {
     static const char prefix[] = "replicas=";
     uint32_t nodes[REDIS_CLUSTER_NODES_MAX];
     struct cluster_plan plan = {.nodes = nodes};
-    (void)answer;
     if (!need_count(command, 3, 4, usage, error))
         return false;
     if (strcmp(command_word(command, 1), "create") != 0)

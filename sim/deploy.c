@@ -6,15 +6,10 @@
 #include "sim/pairs.h"
 #include "sim/parts.h"
 
-#define NOT_GIVEN (UINT64_MAX - 1) /* UINT64_MAX itself means tolerationSeconds=forever. */
-#define TIME(name)                                                                                 \
-    {                                                                                              \
-        name, UNIT_SECONDS, 0, 3600 * SECOND_NS, NULL, NULL, true, NULL, NULL                      \
-    }
+#define NOT_GIVEN  (UINT64_MAX - 1) /* UINT64_MAX itself means tolerationSeconds=forever. */
+#define TIME(name) {name, UNIT_SECONDS, 0, 3600 * SECOND_NS, NULL, NULL, true, NULL, NULL}
 #define COUNT(name, minimum)                                                                       \
-    {                                                                                              \
-        name, UNIT_COUNT, minimum, FLEET_REPLICAS_MAX, NULL, NULL, true, NULL, NULL                \
-    }
+    {name, UNIT_COUNT, minimum, FLEET_REPLICAS_MAX, NULL, NULL, true, NULL, NULL}
 
 /* In the order of enum fleet_setting. */
 static const struct parameter settings[FLEET_SETTINGS] = {COUNT("maxSurge", 0),
@@ -124,14 +119,13 @@ static void roll_out(struct world *world, struct fleet *fleet)
     fleet_reconcile(world, fleet);
 }
 
-bool act_deploy(struct world *world, const struct command *command, struct text *answer,
+bool act_deploy(struct world *world, const struct command *command, struct text *,
                 struct error *error)
 {
     const struct kind *kind = catalog[KIND_SERVER];
     struct pairs pairs = {0};
     uint64_t rollout_values[FLEET_SETTINGS];
     uint32_t id;
-    (void)answer;
     if (!need_count(command, 2, COMMAND_WORDS, "deploy SERVER [key=value ...]", error))
         return false;
     struct fleet *fleet = need_fleet(world, command, &id, error);
@@ -156,11 +150,10 @@ bool act_deploy(struct world *world, const struct command *command, struct text 
     return true;
 }
 
-bool act_rollback(struct world *world, const struct command *command, struct text *answer,
+bool act_rollback(struct world *world, const struct command *command, struct text *,
                   struct error *error)
 {
     uint32_t id;
-    (void)answer;
     if (!need_count(command, 2, 2, "rollback SERVER", error))
         return false;
     struct fleet *fleet = need_fleet(world, command, &id, error);

@@ -112,11 +112,10 @@ static uint32_t add_route(struct world *world, const struct command *command, st
     return id;
 }
 
-bool act_route(struct world *world, const struct command *command, struct text *answer,
+bool act_route(struct world *world, const struct command *command, struct text *,
                struct error *error)
 {
     struct draft draft = {.world = world, .error = error, .name = command_word(command, 1)};
-    (void)answer;
     if (!need_count(command, 3, 3, "route NAME \"STEP; STEP\"", error))
         return false;
     draft.id = component_find(world, draft.name);
@@ -177,7 +176,7 @@ static bool edit_lines(struct draft *draft, const struct route_definition *old,
     return true;
 }
 
-bool act_edit(struct world *world, const struct command *command, struct text *answer,
+bool act_edit(struct world *world, const struct command *command, struct text *,
               struct error *error)
 {
     static const struct {
@@ -188,7 +187,6 @@ bool act_edit(struct world *world, const struct command *command, struct text *a
                  {"edit ROUTE replace LINE \"STEPS\"", 5},
                  {"edit ROUTE remove LINE", 4}};
     struct draft draft = {.world = world, .error = error, .name = command_word(command, 1)};
-    (void)answer;
     if (!need_count(command, 3, COMMAND_WORDS, "edit ROUTE move|add|replace|remove ...", error) ||
         (draft.id = need_route(world, command, 1, error)) == 0)
         return false;
@@ -209,18 +207,17 @@ bool act_edit(struct world *world, const struct command *command, struct text *a
            install_draft(world, draft.id, &draft);
 }
 
-bool act_break(struct world *world, const struct command *command, struct text *answer,
+bool act_break(struct world *world, const struct command *command, struct text *,
                struct error *error)
 {
     static const char usage[] = "break ROUTE LINE kill|pause [for 5s]|sleep 200ms";
     struct route_break pending = {0};
     unsigned line = 0;
-    (void)answer;
     uint32_t id =
         need_count(command, 4, 6, usage, error) ? need_route(world, command, 1, error) : 0;
     if (id == 0 || !need_line(world, id, command, 2, &line, error))
         return false;
-    int fault = ROUTE_FAULT_KILL + need_choice(command, 3, "kill|pause|sleep", error);
+    int fault = (int)ROUTE_FAULT_KILL + need_choice(command, 3, "kill|pause|sleep", error);
     unsigned word_count = fault == ROUTE_FAULT_SLEEP                         ? 5
                           : fault == ROUTE_FAULT_PAUSE && command->count > 4 ? 6
                                                                              : 4;

@@ -2,7 +2,6 @@
 #ifndef LAB_CLI_LAUNCH_H
 #define LAB_CLI_LAUNCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/engine/error.h"

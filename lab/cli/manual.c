@@ -18,10 +18,10 @@
 const struct manual_row manual[] = {
 #define LAB(arguments, en, ko)                     {MANUAL_LAB, 0, "", arguments, en, ko},
 #define COMMAND(function, name, arguments, en, ko) {MANUAL_COMMAND, 0, name, arguments, en, ko},
-#define PART(name, arguments, en, ko)              {MANUAL_NESTED_COMMAND, 0, name, arguments, en, ko},
-#define NOTE(en, ko)                               {MANUAL_NOTE, 0, NULL, NULL, en, ko},
-#define EXAMPLE(line, en, ko)                      {MANUAL_EXAMPLE, 0, line, NULL, en, ko},
-#define OPTION(name, letter, argument, en, ko)     {MANUAL_OPTION, letter, name, argument, en, ko},
+#define PART(name, arguments, en, ko)          {MANUAL_NESTED_COMMAND, 0, name, arguments, en, ko},
+#define NOTE(en, ko)                           {MANUAL_NOTE, 0, NULL, NULL, en, ko},
+#define EXAMPLE(line, en, ko)                  {MANUAL_EXAMPLE, 0, line, NULL, en, ko},
+#define OPTION(name, letter, argument, en, ko) {MANUAL_OPTION, letter, name, argument, en, ko},
 #include "lab/cli/manual.def"
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
 

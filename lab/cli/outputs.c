@@ -20,10 +20,8 @@ static void trace_begin(struct outputs *outputs)
     trace_file_open(&outputs->trace, outputs->files[OUTPUT_trace], outputs->goes_back);
 }
 
-static bool trace_end(struct outputs *outputs, struct session *session, bool completed,
-                      struct error *error)
+static bool trace_end(struct outputs *outputs, struct session *session, bool, struct error *error)
 {
-    (void)completed;
     return trace_file_close(&outputs->trace, session, error);
 }
 
@@ -33,10 +31,8 @@ static void pcap_begin(struct outputs *outputs)
                    outputs->goes_back);
 }
 
-static bool pcap_end(struct outputs *outputs, struct session *session, bool completed,
-                     struct error *error)
+static bool pcap_end(struct outputs *outputs, struct session *session, bool, struct error *error)
 {
-    (void)completed;
     return pcap_file_close(&outputs->pcap, session, outputs->input, error);
 }
 
@@ -61,11 +57,10 @@ static void openmetrics_begin(struct outputs *outputs)
     outputs->metrics = openmetrics_open();
 }
 
-static bool openmetrics_end(struct outputs *outputs, struct session *session, bool completed,
+static bool openmetrics_end(struct outputs *outputs, struct session *, bool completed,
                             struct error *error)
 {
     struct output_file *file = outputs->files[OUTPUT_openmetrics];
-    (void)session;
     if (completed)
         openmetrics_write(outputs->metrics, file->stream);
     openmetrics_close(outputs->metrics);

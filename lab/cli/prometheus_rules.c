@@ -27,9 +27,8 @@ static const char *write_metric_name(void *user, struct text *text, const struct
     return labels;
 }
 
-static uint64_t choice_value(void *user, const struct kind *kind, unsigned metric, uint64_t index)
+static uint64_t choice_value(void *, const struct kind *kind, unsigned metric, uint64_t index)
 {
-    (void)user;
     return exporter_choice_value(kind, metric, index);
 }
 

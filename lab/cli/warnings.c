@@ -16,16 +16,14 @@ void batch_warning(const char *file, const struct warning *warning, enum languag
 }
 
 /* A command such as `share FILE` must not run twice. */
-static bool has_side_effects(void *user, const struct command *command)
+static bool has_side_effects(void *, const struct command *command)
 {
     const struct lab_command *row = lab_command_find(command_word(command, 0));
-    (void)user;
     return row && ((row->flags & COMMAND_FILES) || session_only_looks(row->name));
 }
 
-static void ignore_warning(void *user, const struct warning *warning)
+static void ignore_warning(void *, const struct warning *)
 {
-    (void)user, (void)warning;
 }
 
 struct session *batch_build(const char *script, struct session_options options)

@@ -100,9 +100,8 @@ bool judge_reach_script_end(struct session *session, uint64_t end_ns, uint64_t m
     return true;
 }
 
-bool judge_ignore_failure(void *owner)
+bool judge_ignore_failure(void *)
 {
-    (void)owner;
     return true;
 }
 

@@ -202,9 +202,8 @@ static int breakpoint(lua_State *lua)
     return 1;
 }
 
-static int debug(lua_State *lua)
+static int debug(lua_State *)
 {
-    (void)lua;
     return 0;
 }
 

@@ -34,10 +34,9 @@ struct chunk_reader {
 
 /* Lua recognizes a precompiled chunk by its first byte, so the reader returns a space before the
  * text. */
-static const char *read_chunk(lua_State *lua, void *data, size_t *length)
+static const char *read_chunk(lua_State *, void *data, size_t *length)
 {
     struct chunk_reader *chunk_reader = data;
-    (void)lua;
     if (!chunk_reader->has_started) {
         chunk_reader->has_started = true;
         *length = 1;

@@ -9,9 +9,8 @@
 #include "lab/main/subcommands.h"
 #include "lab/session/language/language.h"
 
-static bool checklist_read_option(void *format, const struct manual_row *option, const char *value)
+static bool checklist_read_option(void *format, const struct manual_row *option, const char *)
 {
-    (void)value;
     *(int *)format = (unsigned char)option->letter;
     return true;
 }

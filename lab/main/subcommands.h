@@ -4,8 +4,6 @@
 #ifndef LAB_MAIN_SUBCOMMANDS_H
 #define LAB_MAIN_SUBCOMMANDS_H
 
-#include <stdbool.h>
-
 #include "lab/base/paths/content_paths.h"
 #include "lab/cli/launch.h"
 

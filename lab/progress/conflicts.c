@@ -14,9 +14,9 @@
 
 /* This many leading columns identify one piece of work. Other records hold no typed work, or are
  * only ever added. */
-static const unsigned work_key_counts[RECORD_COUNT] = {
-    [RECORD_ATTEMPT] = 2, [RECORD_GUESS] = 5,  [RECORD_SENTENCE] = 4,
-    [RECORD_AGENDA] = 1,  [RECORD_DESIGN] = 1, [RECORD_RESULT] = 4};
+static const unsigned work_key_counts[RECORD_COUNT] = {[RECORD_ATTEMPT] = 2,  [RECORD_GUESS] = 5,
+                                                       [RECORD_SENTENCE] = 4, [RECORD_AGENDA] = 1,
+                                                       [RECORD_DESIGN] = 1,   [RECORD_RESULT] = 4};
 
 static const char *const work_topics[] = {"drill-work", "level-design", "meeting-plan",
                                           "meeting-discussion", "meeting-talk"};

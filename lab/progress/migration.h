@@ -9,7 +9,6 @@
 #define LAB_PROGRESS_MIGRATION_H
 
 #include <sqlite3.h>
-#include <stdbool.h>
 
 bool migration_rewrite_records(sqlite3 *db);
 bool migration_rewrite_meetings(sqlite3 *db);

@@ -78,8 +78,9 @@ struct standing {
     uint32_t reviews;       /* remembered in a row: 0..4 */
 };
 bool progress_standing(struct progress *progress, const char *lesson, struct standing *standing);
-/* Completes the migration for users' lessons, which needs the ids of all lessons that are listed. */
-void progress_migrate_lesson_ids(struct progress *progress, const char *const ids[], uint32_t count);
+/* Completes the migration for a user's lesson, which needs the ids of all listed lessons. */
+void progress_migrate_lesson_id(struct progress *progress, const char *id,
+                                const char *const listed[], uint32_t count);
 
 /* --- guesses ---------------------------------------------------------------------------------- */
 

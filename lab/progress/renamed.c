@@ -48,14 +48,14 @@ static bool is_listed_id(const char *id, const char *const ids[], uint32_t count
 }
 
 /* `01-mine@course` was `01-mine`. If a lesson has that id today, the records belong to that one. */
-void progress_migrate_lesson_ids(struct progress *progress, const char *const ids[], uint32_t count)
+void progress_migrate_lesson_id(struct progress *progress, const char *id,
+                                const char *const listed[], uint32_t count)
 {
     struct standing standing;
-    for (uint32_t i = 0; i < count; i++) {
-        char before[SAVED_LESSON_BYTES];
-        snprintf(before, sizeof before, "%.*s", (int)strcspn(ids[i], "@"), ids[i]);
-        if (!is_listed_id(before, ids, count) && !progress_standing(progress, ids[i], &standing) &&
-            progress_standing(progress, before, &standing))
-            copy_lesson_records(progress, before, ids[i]);
-    }
+    char before[SAVED_LESSON_BYTES];
+    snprintf(before, sizeof before, "%.*s", (int)strcspn(id, "@"), id);
+    if (strcmp(before, id) != 0 && !is_listed_id(before, listed, count) &&
+        !progress_standing(progress, id, &standing) &&
+        progress_standing(progress, before, &standing))
+        copy_lesson_records(progress, before, id);
 }

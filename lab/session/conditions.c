@@ -34,8 +34,8 @@ static bool parse_right_operand(struct session *session, uint32_t variant,
     const struct metric *left =
         session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
     const char *operand = command_word(command, word);
-    if (unit_is_words(left->unit) &&
-        condition->operator!= OP_EQUAL && condition->operator!= OP_NOT_EQUAL)
+    if (unit_is_words(left->unit) && condition->operator != OP_EQUAL &&
+        condition->operator != OP_NOT_EQUAL)
         return error_set(error, ERROR_NO_ORDER, (uint16_t)(word - 1), left->name);
     if (language_is_metric(command, word)) {
         bool written;
@@ -80,10 +80,9 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
 
 /* --- Evaluation ------------------------------------------------------------------------------- */
 
-bool condition_holds(struct session *session, uint32_t variant, const struct condition *condition,
+bool condition_holds(struct session *session, uint32_t, const struct condition *condition,
                      struct value *found, bool *known)
 {
-    (void)variant;
     struct value right = {.number = condition->number};
     memset(found, 0, sizeof *found);
     *known = session_read(session, (uint32_t)condition->left_variant, condition->left, found);
@@ -94,7 +93,7 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
         !session_read(session, (uint32_t)condition->right_variant, condition->right, &right))
         return false;
     if (unit_is_words((enum unit)found->unit))
-        return (strcmp(found->words, right.words) == 0) == (condition->operator== OP_EQUAL);
+        return (strcmp(found->words, right.words) == 0) == (condition->operator == OP_EQUAL);
     return condition_compare(found->number, right.number, condition);
 }
 

@@ -16,7 +16,7 @@ struct input_history {
         bool continues_keypress; /* The same keypress produced this command and the previous one. */
         bool is_replayed;        /* The command was replayed from a shared run. */
         bool is_app_setup;       /* The lab issued the command on behalf of an external app. */
-    } * lines;
+    } *lines;
     uint32_t count;
 };
 

@@ -402,11 +402,10 @@ void plan_prometheus(struct plan *plan)
                        "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
 }
 
-void add_monitor(struct plan *plan, uint32_t chosen)
+void add_monitor(struct plan *plan, uint32_t)
 {
     static const char *const already_exists[LANGUAGES] = {"This system already has Prometheus.",
                                                           "이미 Prometheus가 있습니다."};
-    (void)chosen;
     if (component_next(plan->world, 0, KIND_MONITOR))
         plan->refusal = already_exists;
     plan_prometheus(plan);

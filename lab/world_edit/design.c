@@ -22,9 +22,8 @@ static void plan_session_redis(struct plan *plan, uint32_t chosen)
     plan->restarts = false; /* Each test of a design starts at 0 s anyway. */
 }
 
-static void plan_redis_for_routes(struct plan *plan, uint32_t chosen)
+static void plan_redis_for_routes(struct plan *plan, uint32_t)
 {
-    (void)chosen;
     plan_choose(plan, plan_new_component(plan, "store", "redis", "redis-1", ""));
     if (component_next(plan->world, 0, KIND_STORE))
         plan->refusal = unused_refusal;
@@ -63,25 +62,22 @@ static void move_writers(struct plan *plan, const char *brokers, const char *op)
         plan->refusal = unused_refusal;
 }
 
-static void plan_single_queue(struct plan *plan, uint32_t chosen)
+static void plan_single_queue(struct plan *plan, uint32_t)
 {
-    (void)chosen;
     plan_choose(plan, plan_new_component(plan, "rabbitmq", "mq", "rabbit-1", ""));
     move_writers(plan, plan->chosen, "publish");
 }
 
-static void plan_quorum_queue(struct plan *plan, uint32_t chosen)
+static void plan_quorum_queue(struct plan *plan, uint32_t)
 {
     char nodes[3 * NAME_BYTES] = "";
-    (void)chosen;
     plan_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
     move_writers(plan, nodes, "publish");
 }
 
-static void plan_kafka_cluster(struct plan *plan, uint32_t chosen)
+static void plan_kafka_cluster(struct plan *plan, uint32_t)
 {
     char brokers[3 * NAME_BYTES] = "";
-    (void)chosen;
     plan_brokers(plan, KIND_KAFKA, "replication.factor=3", &TEXT(brokers));
     move_writers(plan, brokers, "produce");
 }

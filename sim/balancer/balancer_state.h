@@ -24,7 +24,7 @@
 #define BACKENDS_MAX 128u
 #define YEAR_NS      (365 * 86400 * SECOND_NS)
 
-enum front_state {
+enum front_state : uint16_t {
     FRONT_FREE,
     FRONT_IDLE,    /* http: no request is under way */
     FRONT_COSTS,   /* CPU */
@@ -57,7 +57,7 @@ struct front {
     uint32_t noted; /* the next that is noted; of a free row the next free */
     uint32_t socket;
     uint32_t back;
-    uint16_t state; /* enum front_state */
+    enum front_state state;
     uint16_t flags;
     uint32_t server;     /* place + 1 of the backend that was chosen; 0 none, or any */
     uint32_t tries;      /* retries that are left */
@@ -77,7 +77,7 @@ struct front {
     struct message request;
 };
 
-enum back_state { BACK_FREE, BACK_CONNECTS, BACK_IDLE, BACK_BUSY };
+enum back_state : uint16_t { BACK_FREE, BACK_CONNECTS, BACK_IDLE, BACK_BUSY };
 #define BACK_NOTED  1u
 #define BACK_ENDED  2u  /* the server closed */
 #define BACK_REUSED 4u  /* it has brought an answer before */
@@ -90,7 +90,7 @@ struct back {
     uint32_t front;  /* 0: idle */
     uint32_t server; /* place + 1 */
     uint32_t idle;   /* the next idle one of the same server */
-    uint16_t state;  /* enum back_state */
+    enum back_state state;
     uint16_t flags;
     uint64_t since_ns; /* When it began to connect, to idle, or to be reused. */
     uint64_t connected_ns;

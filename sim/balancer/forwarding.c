@@ -218,8 +218,8 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
         return (missing & LOCATION_NO_HTTP) == 0;
     }
 
-    static const uint16_t host_flags[] = {
-        [FORWARDED_HOST_OTHER] = HEAD_CROSS_ORIGIN, [FORWARDED_HOST_INVALID] = HEAD_INVALID_HOST};
+    static const uint16_t host_flags[] = {[FORWARDED_HOST_OTHER] = HEAD_CROSS_ORIGIN,
+                                          [FORWARDED_HOST_INVALID] = HEAD_INVALID_HOST};
     request->flags |= host_flags[parameter_get(world, id, BALANCER_WS_HOST)];
     request->flags |= (uint16_t)balancer_of(world, id)->handshake.flags;
     if (parameter_get(world, id, BALANCER_WS_UPGRADE) == 0)

@@ -90,10 +90,8 @@ static void package_generate_main(struct text *text, const struct world *world, 
                 connections);
 }
 
-static void package_generate_types(struct text *text, const struct world *world, uint32_t id)
+static void package_generate_types(struct text *text, const struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
     text_add(text, "types {\n"
                    "    text/html html htm shtml;\n"
                    "    text/css css;\n"
@@ -102,10 +100,8 @@ static void package_generate_types(struct text *text, const struct world *world,
                    "}\n");
 }
 
-static void package_generate_params(struct text *text, const struct world *world, uint32_t id)
+static void package_generate_params(struct text *text, const struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
     text_add(text, "proxy_set_header Host $host;\n"
                    "proxy_set_header X-Real-IP $remote_addr;\n"
                    "proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;\n"
@@ -215,8 +211,8 @@ static void package_append_retries(struct text *text, const struct world *world,
 static void package_append_location(struct text *text, const struct world *world, uint32_t id,
                                     bool is_handshake)
 {
-    static const unsigned host_lines[] = {
-        [FORWARDED_HOST_CLIENT] = 1, [FORWARDED_HOST_INVALID] = 2};
+    static const unsigned host_lines[] = {[FORWARDED_HOST_CLIENT] = 1,
+                                          [FORWARDED_HOST_INVALID] = 2};
     const uint64_t host =
         parameter_get(world, id, is_handshake ? BALANCER_WS_HOST : BALANCER_HTTP_HOST);
     const bool upgrades = is_handshake && parameter_get(world, id, BALANCER_WS_CONNECTION) != 0;
@@ -269,10 +265,8 @@ static void package_generate_site(struct text *text, const struct world *world, 
 
 /* --- The directory ---------------------------------------------------------------------------- */
 
-static void package_generate_link(struct text *text, const struct world *world, uint32_t id)
+static void package_generate_link(struct text *text, const struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
     text_add(text, PACKAGE_SITE_FILE);
 }
 

@@ -1,10 +1,7 @@
 /* The defaults that depend on a balancer's program. */
 #include "sim/balancer/balancer_state.h"
 
-#define NGINX(parameter, value)                                                                    \
-    {                                                                                              \
-        BALANCER_PROGRAM, BALANCER_NGINX, parameter, value                                         \
-    }
+#define NGINX(parameter, value) {BALANCER_PROGRAM, BALANCER_NGINX, parameter, value}
 
 /* These are the values of Debian 12's package with an upstream block and a proxy_pass. HAProxy's
  * are the initial values in balancer_rows.c. */

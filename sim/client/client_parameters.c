@@ -326,6 +326,6 @@ const struct parameter client_parameters[] = {
          "catch_up=gap이면 건너뛴 ID의 메시지를 조회합니다(op=ws)"},
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
-_Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==
-                   CLIENT_PARAMETERS + RESTART_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof client_parameters / sizeof client_parameters[0] ==
+                  CLIENT_PARAMETERS + RESTART_PARAMETERS,
+              "a row for each parameter");

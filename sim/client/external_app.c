@@ -366,10 +366,8 @@ static void external_app_init(struct world *world, uint32_t id)
         world->guest = id;
 }
 
-static void external_app_start(struct world *world, uint32_t id)
+static void external_app_start(struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
 }
 
 static void external_app_signal(struct world *world, uint32_t id, enum signal signal)
@@ -396,10 +394,8 @@ static uint32_t external_app_target(const struct world *world, uint32_t id, uint
     return i == 0 && component_is_process(world, to) ? to : 0;
 }
 
-static unsigned external_app_request_traits(const struct world *world, uint32_t id)
+static unsigned external_app_request_traits(const struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
     return ASKS_WRITES | ASKS_STAYS;
 }
 
@@ -428,13 +424,9 @@ static bool read_program(struct world *world, uint32_t id, struct value *value)
 }
 
 #define COUNTER(name, ...)                                                                         \
-    {                                                                                              \
-#name, UNIT_COUNT, METRIC_COUNTER, offsetof(struct external_app, name), NULL, __VA_ARGS__  \
-    }
+    {#name, UNIT_COUNT, METRIC_COUNTER, offsetof(struct external_app, name), NULL, __VA_ARGS__}
 #define GAUGE(name, ...)                                                                           \
-    {                                                                                              \
-#name, UNIT_COUNT, METRIC_GAUGE, offsetof(struct external_app, name), NULL, __VA_ARGS__    \
-    }
+    {#name, UNIT_COUNT, METRIC_GAUGE, offsetof(struct external_app, name), NULL, __VA_ARGS__}
 static const struct metric external_app_metrics[] = {
     COUNTER(commands, "Commands sent by the app", "앱이 보낸 명령 수", .sense = SENSE_NEUTRAL),
     COUNTER(acked, "Successful replies", "정상 응답 수", .sense = SENSE_BENEFIT,

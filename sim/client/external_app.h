@@ -13,7 +13,7 @@
 
 #include "sim/engine/world.h"
 
-enum external_app_input_kind {
+enum external_app_input_kind : uint32_t {
     EXTERNAL_APP_EXPOSE_PORT, /* Component `to` is exposed on `port`. `number` is unused. */
     EXTERNAL_APP_DATE,        /* date_ms is the date at which the run began, in ms since 1970. */
     EXTERNAL_APP_CONNECT,     /* Opens a connection to `to`. */
@@ -33,7 +33,7 @@ enum external_app_input_kind {
 /* `number` identifies the connection and starts at 1. The code that accepts the app's
  * connections assigns it, and reuses it after a close. */
 struct external_app_input {
-    uint32_t kind; /* enum external_app_input_kind */
+    enum external_app_input_kind kind;
     uint32_t number;
     uint32_t to; /* component ID */
     uint32_t port;
@@ -47,14 +47,14 @@ struct external_app_input {
  * meantime), or if the region is full. */
 bool external_app_input(struct world *world, const struct external_app_input *input);
 
-enum external_app_output_kind {
+enum external_app_output_kind : uint32_t {
     EXTERNAL_APP_DATA,   /* RESP bytes for the app */
     EXTERNAL_APP_CLOSED, /* The peer closed the connection cleanly. */
     EXTERNAL_APP_BROKEN  /* The connection was reset, refused or abandoned. */
 };
 
 struct external_app_output {
-    uint32_t kind; /* enum external_app_output_kind */
+    enum external_app_output_kind kind;
     uint32_t number;
     uint32_t bytes;
     const char *at;
@@ -113,7 +113,7 @@ const char *external_app_program(const struct world *world, uint32_t guest);
 bool external_app_sent_password(const struct world *world, uint32_t guest);
 
 /* The state of a key whose last write or deletion was acknowledged to the app. */
-enum external_app_key_state {
+enum external_app_key_state : uint32_t {
     EXTERNAL_APP_KEY_SAFE,           /* It would survive a power cut. */
     EXTERNAL_APP_KEY_AT_RISK,        /* It is not on disk yet, so a power cut would lose it. */
     EXTERNAL_APP_KEY_UPDATE_AT_RISK, /* A power cut would revert it to an older value. */
@@ -127,7 +127,7 @@ struct external_app_key {
     uint32_t redis, key;
     uint64_t write; /* the last write, for looking up its history in the ledger */
     uint64_t acked_ns;
-    uint32_t state; /* enum external_app_key_state */
+    enum external_app_key_state state;
     /* 1 if a fault lost or resurrected the key and the app has written or deleted it since */
     uint32_t rewritten;
 };

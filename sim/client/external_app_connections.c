@@ -9,10 +9,7 @@
 #include "sim/net/tcp/tcp_half_open.h"
 #include "sim/redis/real_names.h"
 
-#define VERB(name, verb)                                                                           \
-    {                                                                                              \
-        name, sizeof(name) - 1, verb                                                               \
-    }
+#define VERB(name, verb) {name, sizeof(name) - 1, verb}
 
 static enum external_app_verb verb_of(struct string command)
 {

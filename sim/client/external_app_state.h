@@ -7,7 +7,7 @@
 #include "sim/client/external_app.h"
 
 /* The CLIENT REPLY mode: ON, OFF or SKIP. */
-enum external_app_reply_mode {
+enum external_app_reply_mode : uint32_t {
     EXTERNAL_APP_REPLIES_ON,
     EXTERNAL_APP_REPLIES_OFF,
     EXTERNAL_APP_REPLIES_SKIP
@@ -24,7 +24,7 @@ struct external_app_connection_state {
     struct vector unsent;
     /* The app's write() is incomplete. */
     uint32_t is_in_pipeline;
-    uint32_t reply_mode;         /* enum external_app_reply_mode */
+    enum external_app_reply_mode reply_mode;
     uint32_t close_requested;    /* 1 if it closes after the last reply */
     uint32_t handshake_requests; /* number of leading requests that only set up the connection */
     /* unanswered blocking commands, such as BLPOP, and the requests behind them */

@@ -258,7 +258,7 @@ struct rush {
     uint32_t sent, count;
     uint64_t start_ns, within_ns;
 };
-_Static_assert(sizeof(struct rush) == sizeof(struct payload), "a rush is what its event carries");
+static_assert(sizeof(struct rush) == sizeof(struct payload), "a rush is what its event carries");
 
 static void schedule_next_rush_request(struct world *world, const struct rush *rush)
 {

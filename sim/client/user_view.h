@@ -27,7 +27,7 @@ struct phone_snapshot {
         is_waiting; /* `is_waiting` is set while it connects or awaits a poll's response. */
 };
 
-enum member_delivery { MEMBER_NOT_RECEIVED, MEMBER_IN_TRANSIT, MEMBER_RECEIVED };
+enum member_delivery : uint8_t { MEMBER_NOT_RECEIVED, MEMBER_IN_TRANSIT, MEMBER_RECEIVED };
 
 /* The first room of an op=ws client, limited to USER_VIEW_SEATS members. */
 struct chat_room_snapshot {
@@ -36,7 +36,7 @@ struct chat_room_snapshot {
     uint32_t clients[USER_VIEW_SEATS]; /* The client component that each belongs to. */
     uint64_t sent_ns; /* when the tracked message was sent, or 0 if none has been */
     uint32_t sender;  /* the sender's index in the room, counted from 0 */
-    uint8_t delivery[USER_VIEW_SEATS]; /* enum member_delivery */
+    enum member_delivery delivery[USER_VIEW_SEATS];
 };
 
 struct user_snapshot {

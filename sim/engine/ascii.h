@@ -2,8 +2,6 @@
 #ifndef SIM_ENGINE_ASCII_H
 #define SIM_ENGINE_ASCII_H
 
-#include <stdbool.h>
-
 /* Replaces scanf's %s, which ends a word at any byte that the locale calls a space. On macOS, that
  * includes bytes inside Hangul syllables. */
 #define ASCII_SCAN_WORD(max_bytes) " %" #max_bytes "[^ \t\n\v\f\r]"

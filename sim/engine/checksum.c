@@ -1,7 +1,6 @@
 /* See checksum.h. */
 #include "sim/engine/checksum.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 /* This rotates left, so SHA-256's right rotations appear as their complements to 32. */

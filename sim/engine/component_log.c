@@ -6,8 +6,8 @@
 #include "sim/engine/minmax.h"
 #include "sim/engine/unit_events.h"
 
-#define LOG_BYTES               224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
-#define LOG_REPEAT_WINDOW_NS    (10 * SECOND_NS)
+#define LOG_BYTES            224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
+#define LOG_REPEAT_WINDOW_NS (10 * SECOND_NS)
 #define LOG_REPEAT_SEARCH_LINES 8u /* how many recent lines are searched for a repeat */
 
 struct log_entry {

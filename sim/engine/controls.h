@@ -5,8 +5,6 @@
 #ifndef SIM_ENGINE_CONTROLS_H
 #define SIM_ENGINE_CONTROLS_H
 
-#include <stdbool.h>
-
 /* Tests for C0 (except tab and newline), DEL and UTF-8's C1.  `at` is not the final NUL. */
 static inline bool is_control(const char *at)
 {

@@ -9,7 +9,6 @@
 #ifndef SIM_ENGINE_REGION_PAGES_H
 #define SIM_ENGINE_REGION_PAGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -48,7 +47,7 @@ struct page_request {
 
 /* Stored directly before a paged region, so that copying the region does not overwrite it. */
 struct region_pages {
-    _Alignas(16) struct page_table tables[REGION_SPANS];
+    alignas(16) struct page_table tables[REGION_SPANS];
     /* Makes the requested pages contiguous, and may free those after them. Pages that were already
      * contiguous keep their contents, and others are zeroed. Returns false without memory. */
     bool (*map)(struct page_table *table, struct page_request request);

@@ -299,7 +299,7 @@ static void log_supervisor_message(struct world *world, uint32_t id, const char 
     char line[240];
     struct text text = TEXT(line);
     text_clear(&text);
-    for (; *template; template ++)
+    for (; *template; template++)
         if (*template == '@')
             text_add(&text, component_at(world, id)->name);
         else if (*template == '#')

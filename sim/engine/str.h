@@ -2,7 +2,6 @@
 #ifndef SIM_ENGINE_STR_H
 #define SIM_ENGINE_STR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -57,10 +57,9 @@ static bool need_serving_database(const struct world *world, const struct comman
            reject_backup_command(command, ERROR_COPY_NOT_READY, error);
 }
 
-bool fault_promote(struct world *world, const struct command *command, struct text *answer,
+bool fault_promote(struct world *world, const struct command *command, struct text *,
                    struct error *error)
 {
-    (void)answer;
     uint32_t id = parse_database_argument(world, command, 2, error);
     if (id == 0 || !need_serving_database(world, command, id, error))
         return false;
@@ -101,17 +100,15 @@ static bool start_backup_command(struct world *world, const struct command *comm
     return true;
 }
 
-bool fault_dump(struct world *world, const struct command *command, struct text *answer,
+bool fault_dump(struct world *world, const struct command *command, struct text *,
                 struct error *error)
 {
-    (void)answer;
     return start_backup_command(world, command, BACKUP_DUMP, error);
 }
 
-bool fault_base_backup(struct world *world, const struct command *command, struct text *answer,
+bool fault_base_backup(struct world *world, const struct command *command, struct text *,
                        struct error *error)
 {
-    (void)answer;
     return start_backup_command(world, command, BACKUP_BASE, error);
 }
 

@@ -72,12 +72,11 @@ static bool parse_response_fault(struct world *world, const struct command *comm
            fault_end_after(world, duration_ns, &end, error);
 }
 
-bool fault_fail_answers(struct world *world, const struct command *command, struct text *answer,
+bool fault_fail_answers(struct world *world, const struct command *command, struct text *,
                         struct error *error)
 {
     static const struct option status = {"status=", UNIT_COUNT, 400, 599, "400", "599", 500};
     struct response_fault response_fault;
-    (void)answer;
     if (!parse_response_fault(world, command, &status, &response_fault, error))
         return false;
     if (response_fault.server == 0)
@@ -90,13 +89,12 @@ bool fault_fail_answers(struct world *world, const struct command *command, stru
     return true;
 }
 
-bool fault_slow_answers(struct world *world, const struct command *command, struct text *answer,
+bool fault_slow_answers(struct world *world, const struct command *command, struct text *,
                         struct error *error)
 {
     static const struct option delay_option = {"by=", UNIT_DURATION, 1, 86400 * SECOND_NS,
                                                "1ns", "1d",          0};
     struct response_fault response_fault;
-    (void)answer;
     if (!parse_response_fault(world, command, &delay_option, &response_fault, error))
         return false;
     if (response_fault.server == 0)

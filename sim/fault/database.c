@@ -158,10 +158,9 @@ bool fault_drop_table(struct world *world, const struct command *command, struct
     return start_admin_session_command(world, command, SQL_DROP, answer, error);
 }
 
-bool fault_kill_backend(struct world *world, const struct command *command, struct text *answer,
+bool fault_kill_backend(struct world *world, const struct command *command, struct text *,
                         struct error *error)
 {
-    (void)answer;
     uint32_t id = need_database(world, command, error);
     if (id == 0 || !need_count(command, 2, 2, fault_usage(command), error))
         return false;

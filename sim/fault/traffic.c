@@ -88,7 +88,7 @@ static bool need_factor(const struct world *world, uint32_t id, const struct com
     return error_set(error, ERROR_SHAPE_TOO_MUCH, 2, argument, parameter->name, max_value);
 }
 
-bool fault_spike(struct world *world, const struct command *command, struct text *answer,
+bool fault_spike(struct world *world, const struct command *command, struct text *,
                  struct error *error)
 {
     struct spike spike = {0};
@@ -96,7 +96,6 @@ bool fault_spike(struct world *world, const struct command *command, struct text
                                      {"rise", &spike.rise_ns, 0, 365 * TRAFFIC_SHAPE_DAY_NS},
                                      {NULL, NULL, 0, 0}};
     struct command end;
-    (void)answer;
     if (fault_if_needed(command)) {
         uint32_t client_id = component_find(world, command_word(command, 1));
         if (client_id != 0)
@@ -117,7 +116,7 @@ bool fault_spike(struct world *world, const struct command *command, struct text
     return true;
 }
 
-bool fault_day(struct world *world, const struct command *command, struct text *answer,
+bool fault_day(struct world *world, const struct command *command, struct text *,
                struct error *error)
 {
     struct day day = {.period_ns = TRAFFIC_SHAPE_DAY_NS, .peak_ns = TRAFFIC_SHAPE_DAY_NS / 24 * 21};
@@ -125,7 +124,6 @@ bool fault_day(struct world *world, const struct command *command, struct text *
         {"over", &day.period_ns, SECOND_NS, 365 * TRAFFIC_SHAPE_DAY_NS},
         {"peak", &day.peak_ns, 0, TRAFFIC_SHAPE_DAY_NS},
         {NULL, NULL, 0, 0}};
-    (void)answer;
     uint32_t id = need_client(world, command, 4, error);
     if (id == 0)
         return false;
@@ -142,13 +140,12 @@ bool fault_day(struct world *world, const struct command *command, struct text *
            (traffic_shape_day(world, id, parameter, &day) || need_room(world, error));
 }
 
-bool fault_rush(struct world *world, const struct command *command, struct text *answer,
+bool fault_rush(struct world *world, const struct command *command, struct text *,
                 struct error *error)
 {
     uint64_t count, within_ns = SECOND_NS;
     const struct option options[] = {{"within", &within_ns, 0, 365 * TRAFFIC_SHAPE_DAY_NS},
                                      {NULL, NULL, 0, 0}};
-    (void)answer;
     uint32_t id = need_client(world, command, 3, error);
     if (id == 0 || !need_value(command, 2, UNIT_COUNT, NULL, &count, error) ||
         !check_range(count, 1, RUSH_COUNT_MAX, UNIT_COUNT, command, 2, error) ||

@@ -38,7 +38,7 @@ enum kafka_broker_parameter {
 
 /* --- Replicas: one partition's log on one broker ---------------------------------------------- */
 
-enum replica_role { REPLICA_NONE, REPLICA_FOLLOWER, REPLICA_LEADER };
+enum replica_role : uint32_t { REPLICA_NONE, REPLICA_FOLLOWER, REPLICA_LEADER };
 
 struct kafka_broker_segment {
     uint64_t base_offset; /* offset of its first record */
@@ -70,7 +70,7 @@ struct kafka_delayed_response {
 };
 
 struct replica {
-    uint32_t role;   /* enum replica_role */
+    enum replica_role role;
     uint32_t leader; /* a component ID, or 0 if there is no leader */
     uint32_t epoch;
     uint32_t segment_counter; /* counter for naming segment files */
@@ -158,11 +158,11 @@ struct group_member {
     uint64_t session_ns, poll_ns;           /* session timeout and max.poll.interval */
     uint64_t last_heartbeat_ns;
 };
-enum group_state { GROUP_EMPTY, GROUP_REBALANCING, GROUP_STABLE };
+enum group_state : uint32_t { GROUP_EMPTY, GROUP_REBALANCING, GROUP_STABLE };
 struct kafka_broker_group {
     uint32_t membership_record; /* the latest membership record, or 0 */
     uint32_t unused;
-    uint32_t state; /* enum group_state */
+    enum group_state state;
     uint32_t generation;
     /* An empty group's first rebalance is extended for as long as new members arrive. */
     uint32_t is_initial_rebalance, has_new_member;
@@ -177,7 +177,7 @@ struct kafka_broker_group {
 
 /* --- The broker ------------------------------------------------------------------------------- */
 
-enum kafka_broker_state {
+enum kafka_broker_state : uint32_t {
     KAFKA_BROKER_DOWN,
     KAFKA_BROKER_STARTING,
     KAFKA_BROKER_UP,
@@ -192,7 +192,7 @@ struct kafka_assignment_inputs {
 
 struct kafka_broker {
     uint64_t appended; /* records appended, including replicated ones */
-    uint32_t state;    /* enum kafka_broker_state */
+    enum kafka_broker_state state;
     uint32_t last_serial;
     /* quorum.c */
     uint32_t role, term, voted_for;

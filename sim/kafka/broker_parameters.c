@@ -50,9 +50,9 @@ const struct parameter kafka_broker_parameters[] = {
                               "프로세스 시작 후 커넥션을 받기까지 걸리는 시간"},
     RESTART_PARAMETER_ROWS(KAFKA_BROKER_PARAMETERS),
 };
-_Static_assert(sizeof kafka_broker_parameters / sizeof kafka_broker_parameters[0] ==
-                   KAFKA_BROKER_PARAMETERS + RESTART_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof kafka_broker_parameters / sizeof kafka_broker_parameters[0] ==
+                  KAFKA_BROKER_PARAMETERS + RESTART_PARAMETERS,
+              "a row for each parameter");
 
 static bool read_leader_count(struct world *world, uint32_t id, struct value *value)
 {

@@ -13,11 +13,11 @@
 #include "sim/kafka/partition_set.h"
 #include "sim/kafka/view.h"
 
-enum fetcher_position { POSITION_UNKNOWN, POSITION_KNOWN, POSITION_REQUESTED };
+enum fetcher_position : uint32_t { POSITION_UNKNOWN, POSITION_KNOWN, POSITION_REQUESTED };
 
 /* The state of one partition. Call fetcher_update_partition after every change to it. */
 struct fetcher_partition {
-    uint32_t position;    /* enum fetcher_position */
+    enum fetcher_position position;
     uint32_t buffered;    /* records not yet returned by a poll; fetching pauses until they are */
     uint64_t next_offset; /* the next offset to fetch */
     /* index + 1 in `sources` of its leader, or of a former leader with a fetch in flight; 0 if

@@ -115,9 +115,9 @@ static void append_kafka_error_name(struct text *text, const struct message *mes
 }
 
 #define REQUEST_ROW(type, name, more)                                                              \
-    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
+    [(type) & 0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
 #define RESPONSE_ROW(type, name, more)                                                             \
-    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
+    [(type) & 0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
 
 static const struct message_row rows[] = {
     REQUEST_ROW(KAFKA_METADATA, "Metadata", NULL),

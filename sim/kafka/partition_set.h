@@ -2,7 +2,6 @@
 #ifndef SIM_KAFKA_PARTITION_SET_H
 #define SIM_KAFKA_PARTITION_SET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PARTITION_SET_MAX 1024u /* __consumer_offsets plus a topic's maximum partitions */

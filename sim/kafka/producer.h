@@ -41,10 +41,10 @@ struct producer_record {
 /* Records that have completed together. The owner takes each of them with producer_pop. */
 struct producer_result {
     struct row_list records;
-    uint32_t error;      /* enum producer_error, or 0 if the broker acknowledged them. */
-    uint32_t broker;     /* The remaining fields are set only with an acknowledgment. */
-    uint32_t first;      /* The first log_record. */
-    uint64_t end_offset; /* The offset after the batch. */
+    enum producer_error error; /* It is 0 if the broker acknowledged them. */
+    uint32_t broker;           /* The remaining fields are set only with an acknowledgment. */
+    uint32_t first;            /* The first log_record. */
+    uint64_t end_offset;       /* The offset after the batch. */
 };
 
 /* A producer with its owner and settings.  It lives on the stack for the length of one call. */

@@ -11,19 +11,23 @@
 #define PRODUCING_MAX_BLOCK_NS  (60 * SECOND_NS)  /* max.block.ms */
 
 /* The parameter row for a process that has a Kafka producer. */
-#define PRODUCING_MAX_BLOCK_ROW                                                                                       \
-    {                                                                                                                 \
-        "max.block.ms", UNIT_MS, 1, INT32_MAX, "60000", NULL, true,                                                   \
-            "How long a Kafka send() blocks for metadata or buffer space before it throws",                           \
-            "Kafka의 send()가 메타데이터나 버퍼 공간을 기다리다 예외를 던지기까지의 시간" \
-    }
+#define PRODUCING_MAX_BLOCK_ROW                                                                    \
+    {"max.block.ms",                                                                               \
+     UNIT_MS,                                                                                      \
+     1,                                                                                            \
+     INT32_MAX,                                                                                    \
+     "60000",                                                                                      \
+     NULL,                                                                                         \
+     true,                                                                                         \
+     "How long a Kafka send() blocks for metadata or buffer space before it throws",               \
+     "Kafka의 send()가 메타데이터나 버퍼 공간을 기다리다 예외를 던지기까지의 시간"}
 
 #define PRODUCING_UNFIT                                                                            \
     "ConfigException: delivery.timeout.ms should be equal to or larger than linger.ms + "          \
     "request.timeout.ms"
 
 /* Why send() failed permanently. The values continue enum refusal, with which they are counted. */
-enum producer_error {
+enum producer_error : uint32_t {
     PRODUCER_BAD_CONFIG = 64,
     PRODUCER_REQUEST_TOO_LARGE,
     PRODUCER_MESSAGE_TOO_LARGE,

@@ -148,9 +148,8 @@ static void autoscaler_signal(struct world *world, uint32_t id, enum signal sign
     }
 }
 
-static void autoscaler_event(struct world *world, uint32_t id, const struct event *event)
+static void autoscaler_event(struct world *world, uint32_t id, const struct event *)
 {
-    (void)event;
     autoscaler_of(world, id)->timer = 0;
     if (component_at(world, id)->paused)
         autoscaler_of(world, id)->is_timer_deferred = 1;

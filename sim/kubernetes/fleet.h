@@ -11,12 +11,12 @@
 
 #include "sim/engine/world.h"
 
-#define FLEET_EVENT          16  /* an event of the `world` component */
-#define FLEET_REPLICAS_MAX   100 /* With a 25% surge, they still fit in one balancer. */
-#define SURGE_PERCENT        (UINT64_C(1) << 32) /* marks maxSurge and maxUnavailable as percentages */
-#define GRACE_SERVER_DEFAULT UINT64_MAX /* Use the server's own terminationGracePeriodSeconds. */
+#define FLEET_EVENT        16             /* an event of the `world` component */
+#define FLEET_REPLICAS_MAX 100            /* With a 25% surge, they still fit in one balancer. */
+#define SURGE_PERCENT (UINT64_C(1) << 32) /* marks maxSurge and maxUnavailable as percentages */
+#define GRACE_SERVER_DEFAULT UINT64_MAX   /* Use the server's own terminationGracePeriodSeconds. */
 
-enum pod_state {
+enum pod_state : uint8_t {
     POD_VACANT,
     POD_PENDING, /* Its machine is being created and its image pulled. */
     POD_RUNNING,
@@ -27,7 +27,7 @@ enum pod_state {
 struct pod {
     uint32_t server, machine;
     uint32_t version;
-    uint8_t state;         /* enum pod_state */
+    enum pod_state state;
     uint8_t is_registered; /* It is registered with the load balancers. */
     /* The first server, about to replace another instance. It does not count yet. */
     uint8_t is_rejoining;

@@ -81,10 +81,9 @@ static bool fill_hpa_row(const struct world *world, uint32_t id, const struct fl
     return true;
 }
 
-static bool fill_deployment_row(const struct world *world, uint32_t id, const struct fleet *fleet,
+static bool fill_deployment_row(const struct world *world, uint32_t, const struct fleet *fleet,
                                 uint32_t pod, struct text *cells)
 {
-    (void)id;
     if (pod != 0)
         return false;
     const struct fleet_counts counts = fleet_count(world, fleet);
@@ -96,12 +95,11 @@ static bool fill_deployment_row(const struct world *world, uint32_t id, const st
     return true;
 }
 
-static bool fill_pod_row(const struct world *world, uint32_t id, const struct fleet *fleet,
+static bool fill_pod_row(const struct world *world, uint32_t, const struct fleet *fleet,
                          uint32_t index, struct text *cells)
 {
     const struct pod *pod = pod_at(world, fleet, index);
     const struct component *server = component_at(world, pod->server);
-    (void)id;
     if (pod->state == POD_VACANT || pod->state == POD_TERMINATED)
         return false;
     text_add(&cells[0], server->name);

@@ -15,7 +15,7 @@
 #define ANOMALY_LINES_MAX 32u /* The maximum number of lines in a route. */
 
 /* The comments name the requests A and B. */
-enum anomaly_kind {
+enum anomaly_kind : uint32_t {
     ANOMALY_LOST_UPDATE,       /* A wrote the version that B overwrote. */
     ANOMALY_DUPLICATED,        /* A is the first attempt, and B is a later one. */
     ANOMALY_DUPLICATE_ROW,     /* A inserted the first row with the key, and B another. */
@@ -31,7 +31,7 @@ enum anomaly_kind {
 #define ANOMALY_NAME_BYTES 40
 
 struct anomaly {
-    uint32_t kind;        /* enum anomaly_kind */
+    enum anomaly_kind kind;
     uint32_t a, b;        /* The ids of the requests, or 0 if unknown. */
     uint32_t process;     /* The server that also counts the anomaly (for `cache=`), or 0. */
     struct origin origin; /* The line that counts it: B's, the stale reader's or the victim's. */

@@ -4,10 +4,8 @@
  */
 #include "sim/monitor/monitor_state.h"
 
-static bool alert_check(struct world *world, uint32_t id, const uint64_t *values,
-                        struct error *error)
+static bool alert_check(struct world *world, uint32_t, const uint64_t *values, struct error *error)
 {
-    (void)id;
     if (component_next(world, 0, KIND_MONITOR) == 0)
         return error_set(error, ERROR_NO_MONITOR, 0, NULL);
     if (promql_check(world, string_at(world, (ref)values[ALERT_EXPR]), error))

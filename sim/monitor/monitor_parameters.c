@@ -36,9 +36,9 @@ const struct parameter monitor_parameters[] = {
          "알림을 묶는 기준 레이블. \"\"이면 Alertmanager 기본 동작처럼 모두 하나로 묶습니다"},
     RESTART_PARAMETER_ROWS(MONITOR_PARAMETERS),
 };
-_Static_assert(sizeof monitor_parameters / sizeof monitor_parameters[0] ==
-                   MONITOR_PARAMETERS + RESTART_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof monitor_parameters / sizeof monitor_parameters[0] ==
+                  MONITOR_PARAMETERS + RESTART_PARAMETERS,
+              "a row for each parameter");
 
 const struct parameter alert_parameters[] = {
     [ALERT_EXPR] = {"expr", UNIT_TEXT, 0, 0, "", NULL, true, "Alert condition in PromQL",
@@ -55,8 +55,8 @@ const struct parameter alert_parameters[] = {
          "handled during working hours",
          "심각도. page이면 온콜 담당자에게 즉시 알리고, ticket이면 근무 시간까지 기다립니다"},
 };
-_Static_assert(sizeof alert_parameters / sizeof alert_parameters[0] == ALERT_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof alert_parameters / sizeof alert_parameters[0] == ALERT_PARAMETERS,
+              "a row for each parameter");
 
 /* --- Metrics ---------------------------------------------------------------------------------- */
 
@@ -68,9 +68,8 @@ enum alert_state alert_state_of(const struct world *world, uint32_t alert)
                                    : ALERT_INACTIVE;
 }
 
-static bool read_firing(struct world *world, uint32_t id, struct value *value)
+static bool read_firing(struct world *world, uint32_t, struct value *value)
 {
-    (void)id;
     for (uint32_t alert = 0; (alert = component_next(world, alert, KIND_ALERT)) != 0;)
         value->number += alert_state_of(world, alert) == ALERT_FIRING;
     return true;

@@ -54,7 +54,7 @@ struct scrape_target {
 };
 
 /* Prometheus's record of the state that it last sent for an alert. */
-enum alert_sent_state { ALERT_SENT_NONE, ALERT_SENT_FIRING, ALERT_SENT_RESOLVED };
+enum alert_sent_state : uint32_t { ALERT_SENT_NONE, ALERT_SENT_FIRING, ALERT_SENT_RESOLVED };
 
 /* One alert instance (a series of a rule) that Prometheus has sent, with its state in both
  * Prometheus and Alertmanager. */
@@ -66,8 +66,8 @@ struct alert_instance {
     uint64_t ends_ns;   /* It counts as resolved from then on, unless Prometheus resends it. */
     uint64_t sent_ns;   /* when Prometheus last sent it */
     uint64_t silenced_until_ns; /* end of the silence, if its rule was removed */
-    uint32_t sent_state;        /* enum alert_sent_state */
-    uint32_t is_firing;         /* set during an evaluation if it is firing */
+    enum alert_sent_state sent_state;
+    uint32_t is_firing; /* set during an evaluation if it is firing */
 };
 
 /* Alerts with the same key are sent in one notification. */

@@ -236,7 +236,7 @@ static bool infer_selector_type(struct expression *expression, struct node *node
     return true;
 }
 
-static bool fail_invalid_call(const struct expression *expression, const struct node *node,
+static bool fail_invalid_call(const struct expression *, const struct node *node,
                               struct error *error)
 {
     static const char *const examples[PROMQL_CALL_COUNT] = {
@@ -249,7 +249,6 @@ static bool fail_invalid_call(const struct expression *expression, const struct 
         "vector(1)"};
     error_set(error, ERROR_PROMQL_CALL, 0, call_names[node->op], examples[node->op]);
     error->byte = node->span.at;
-    (void)expression;
     return false;
 }
 

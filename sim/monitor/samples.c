@@ -60,7 +60,7 @@ static uint32_t search_target_name(const struct world *world, const struct sampl
         const struct target *candidate = target_at(world, samples, id);
         int order = strcmp(candidate->name, name);
         if (order == 0)
-            order = candidate->kind < (uint32_t)kind ? -1 : candidate->kind > (uint32_t)kind;
+            order = candidate->kind<(uint32_t)kind ? -1 : candidate->kind>(uint32_t) kind;
         if (order == 0) {
             *target = id;
             return middle;

@@ -9,7 +9,7 @@
 
 #define EXCHANGE_LOG_SIZE 5u
 
-enum exchange_result {
+enum exchange_result : uint16_t {
     EXCHANGE_ANSWERED,
     EXCHANGE_FAILED,
     EXCHANGE_TUNNELED /* The connection carries bytes that its opener does not read as requests. */
@@ -21,8 +21,8 @@ struct sampled_exchange {
     uint64_t connect_ns;   /* The TCP or QUIC handshake begins. */
     uint64_t connected_ns; /* The TLS handshake begins. */
     uint64_t sent_ns, end_ns;
-    uint32_t to;     /* The component that it was sent to, or 0 if that is not known. */
-    uint16_t result; /* This is an enum exchange_result. */
+    uint32_t to; /* The component that it was sent to, or 0 if that is not known. */
+    enum exchange_result result;
     uint16_t is_quic;
 };
 

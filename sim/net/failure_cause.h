@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-enum failure_reason {
+enum failure_reason : uint32_t {
     REASON_NONE,
     REASON_UNAVAILABLE, /* The component is down, frozen or not listening yet. */
     REASON_PARTITION,   /* The network to it is cut. */
@@ -40,7 +40,7 @@ enum failure_reason {
 };
 
 struct failure_cause {
-    uint32_t reason;    /* enum failure_reason */
+    enum failure_reason reason;
     uint32_t component; /* It may have been removed since. */
 };
 

@@ -7,7 +7,6 @@
 #ifndef SIM_NET_HANDSHAKE_H
 #define SIM_NET_HANDSHAKE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Any request may have this flag.  It shares its bit with HTTP_FLAG_LAST of a response. */

@@ -8,7 +8,6 @@
 #ifndef SIM_NET_REDIS_STRING_H
 #define SIM_NET_REDIS_STRING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct string {

@@ -52,10 +52,8 @@ static void serialize_resp_array(struct spelling *to, const struct message *mess
 }
 
 /* Writes a single line, padded with spaces. */
-static void serialize_resp_line(struct spelling *to, const struct message *message,
-                                const char *wire)
+static void serialize_resp_line(struct spelling *to, const struct message *, const char *wire)
 {
-    (void)message;
     text_add(&to->head, wire);
     wire_format_fill(to, ' ');
     to->tail = "\r\n";
@@ -158,17 +156,15 @@ static void serialize_moved_reply(struct spelling *to, const struct message *mes
     to->tail = "\r\n";
 }
 
-static void serialize_bulk_message(struct spelling *to, const struct message *message,
-                                   const char *wire)
+static void serialize_bulk_message(struct spelling *to, const struct message *message, const char *)
 {
-    (void)wire;
     serialize_bulk_value(to, message->bytes);
 }
 
 #define RESP_REQUEST_ROW(type, name, more, spell, wire)                                            \
-    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spell, wire}
+    [(type) & 0xff] = {name, MESSAGE_IS_REQUEST, more, spell, wire}
 #define RESP_REPLY_ROW(type, name, more, spell, wire)                                              \
-    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spell, wire}
+    [(type) & 0xff] = {name, MESSAGE_IS_RESPONSE, more, spell, wire}
 
 static const struct message_row resp_rows[] = {
     RESP_REQUEST_ROW(RESP_SET, "SET", append_command_key, serialize_key_command, "SET"),
@@ -250,9 +246,8 @@ static void serialize_snapshot_header(struct spelling *to, const struct message 
     text_add_u64(&to->head, message->snapshot.bytes);
 }
 
-void spelling_write_wire(struct spelling *to, const struct message *message, const char *wire)
+void spelling_write_wire(struct spelling *to, const struct message *, const char *wire)
 {
-    (void)message;
     text_add(&to->head, wire);
 }
 

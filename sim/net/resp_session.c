@@ -21,7 +21,7 @@ const char *resp_session_command_name(uint16_t type)
 void resp_session_key(uint64_t id, char key[RESP_SESSION_KEY_BYTES])
 {
     static const char pattern[] = RESP_SESSION_PREFIX "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx";
-    _Static_assert(sizeof pattern == RESP_SESSION_KEY_BYTES, "a UUID has 36 characters");
+    static_assert(sizeof pattern == RESP_SESSION_KEY_BYTES, "a UUID has 36 characters");
     memcpy(key, pattern, sizeof pattern);
     unsigned digit = 0;
     for (char *at = key + strlen(RESP_SESSION_PREFIX); *at != 0; at++) {

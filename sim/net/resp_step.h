@@ -16,7 +16,7 @@
 #define RESP_LOCK_CHANNEL "redisson_lock__channel:"
 
 /* Each is atomic.  The comments give the value of the reply, which is RESP_OK unless noted. */
-enum resp_operation {
+enum resp_operation : uint16_t {
     OPERATION_GET,      /* The number, or RESP_NIL. */
     OPERATION_SET,      /* 1 */
     OPERATION_SET_NX,   /* 1, or RESP_NIL with 0 if the key exists. */
@@ -31,11 +31,11 @@ enum resp_operation {
 };
 
 struct resp_step {
-    int64_t value;          /* The new value, the increment, or the token of a lock. */
-    uint64_t ttl_ms;        /* 0 means none. */
-    uint64_t source;        /* With `depth`, the version that `value` was computed from, or 0. */
-    uint32_t depth;         /* The number of updates that this version reflects. */
-    uint16_t operation;     /* enum resp_operation */
+    int64_t value;   /* The new value, the increment, or the token of a lock. */
+    uint64_t ttl_ms; /* 0 means none. */
+    uint64_t source; /* With `depth`, the version that `value` was computed from, or 0. */
+    uint32_t depth;  /* The number of updates that this version reflects. */
+    enum resp_operation operation;
     uint16_t is_cached_row; /* The key has the form TABLE:KEY. */
     struct origin origin;
     char key[RESP_KEY_BYTES];

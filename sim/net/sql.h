@@ -84,7 +84,7 @@ static inline enum sql_dialect sql_message_dialect(const struct message *message
     return (enum sql_dialect)(message->flags >> SQL_DIALECT_SHIFT);
 }
 
-enum sql_error {
+enum sql_error : uint32_t {
     SQL_NO_ERROR,
     SQL_RESERVED_SLOTS,   /* 53300 for an application; 1040 */
     SQL_TOO_MANY_CLIENTS, /* 53300 for an administrator; 1040 */

@@ -19,10 +19,7 @@ struct sql_error_display {
             "57P03", "FATAL:  the database system is " words                                       \
         }                                                                                          \
     }
-#define CLOSED                                                                                     \
-    {                                                                                              \
-        "08006", "server closed the connection unexpectedly"                                       \
-    }
+#define CLOSED {"08006", "server closed the connection unexpectedly"}
 
 /* A dialect without its own entry uses that of the previous dialect. */
 static const struct sql_error_display errors[SQL_ERRORS][SQL_DIALECTS] = {
@@ -206,7 +203,7 @@ void sql_table_retire(struct world *world, uint32_t table)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-#define ROW(type) [(type)&0xff]
+#define ROW(type) [(type) & 0xff]
 
 static const uint8_t sizes[SQL_TYPES_END & 0xff] = {
     ROW(SQL_HELLO) = 84,    ROW(SQL_CHALLENGE) = 78, ROW(SQL_AUTH_RESPONSE) = 104,
@@ -264,14 +261,8 @@ static void sql_error_display(struct text *text, const struct message *message)
              sql_error_code(sql_message_dialect(message), (enum sql_error)message->sql.error));
 }
 
-#define SQL_REQUEST_ROW(name, more)                                                                \
-    {                                                                                              \
-        name, MESSAGE_IS_REQUEST, more, NULL, NULL                                                 \
-    }
-#define SQL_RESPONSE_ROW(name, more)                                                               \
-    {                                                                                              \
-        name, MESSAGE_IS_RESPONSE, more, NULL, NULL                                                \
-    }
+#define SQL_REQUEST_ROW(name, more)  {name, MESSAGE_IS_REQUEST, more, NULL, NULL}
+#define SQL_RESPONSE_ROW(name, more) {name, MESSAGE_IS_RESPONSE, more, NULL, NULL}
 
 static const struct message_row sql_rows[] = {
     ROW(SQL_HELLO) = SQL_REQUEST_ROW("Startup", NULL),

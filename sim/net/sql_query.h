@@ -16,7 +16,7 @@
 #include "sim/net/payload.h"
 #include "sim/net/sql.h"
 
-enum sql_value_type {
+enum sql_value_type : uint32_t {
     SQL_NULL,
     SQL_NUMBER,
     SQL_COLUMN /* In an operand, this stands for the value of the row itself. */
@@ -28,7 +28,7 @@ struct sql_value {
     int64_t number;
     uint64_t source; /* Identifies a row (with bit 63 set) or a Redis key; 0 if it was not read. */
     uint32_t depth;  /* How many updates that version reflects. */
-    uint32_t type;   /* enum sql_value_type */
+    enum sql_value_type type;
 };
 
 static inline struct sql_value sql_number(int64_t number)
@@ -63,7 +63,7 @@ struct sql_expression {
 struct sql_value sql_evaluate(const struct sql_expression *value, const struct sql_value *row);
 bool sql_is_true(const struct sql_expression *condition, const struct sql_value *row);
 
-enum sql_isolation {
+enum sql_isolation : uint8_t {
     SQL_ISOLATION_DEFAULT, /* The database's transaction_isolation applies. */
     SQL_READ_COMMITTED,
     SQL_REPEATABLE_READ,
@@ -72,7 +72,7 @@ enum sql_isolation {
 };
 
 /* Which rows a statement refers to. */
-enum sql_scope {
+enum sql_scope : uint8_t {
     SQL_BY_KEY,   /* The message's key, as an int64_t. */
     SQL_BY_LIST,  /* The query's `count` keys. */
     SQL_FIRST,    /* The `count` rows with the lowest keys, after `offset` rows. */
@@ -86,7 +86,7 @@ enum sql_scope {
 
 #define SQL_LOCK_HAS_KEY (1u << 16) /* The message's key is part of the lock's name. */
 
-enum sql_locking { SQL_PLAIN, SQL_FOR_SHARE, SQL_FOR_NO_KEY_UPDATE, SQL_FOR_UPDATE };
+enum sql_locking : uint8_t { SQL_PLAIN, SQL_FOR_SHARE, SQL_FOR_NO_KEY_UPDATE, SQL_FOR_UPDATE };
 
 struct sql_query {
     struct sql_expression value; /* What an insert or update writes. NULL is written as 0. */
@@ -101,10 +101,10 @@ struct sql_query {
         uint32_t count;
         uint32_t lock_name; /* A name_id, which may be combined with SQL_LOCK_HAS_KEY. */
     };
-    uint8_t scope;     /* enum sql_scope */
-    uint8_t locking;   /* enum sql_locking, for a select */
-    uint8_t isolation; /* enum sql_isolation. Only a transaction's first statement decides it. */
-    uint8_t is_count;  /* 1: SELECT COUNT(*) */
+    enum sql_scope scope;
+    enum sql_locking locking;     /* Only a select has it. */
+    enum sql_isolation isolation; /* Only a transaction's first statement decides it. */
+    uint8_t is_count;             /* 1: SELECT COUNT(*) */
     uint16_t has_cpu;
     uint16_t
         returns_entities; /* 1: the result of a list has each row's value as well as its key. */

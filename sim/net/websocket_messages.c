@@ -74,10 +74,9 @@ static void serialize_position_request(struct spelling *wire_bytes, const struct
     serialize_padded_header(wire_bytes, wire, "\r\n\r\n", message->bytes);
 }
 
-static void serialize_position_response(struct spelling *wire_bytes, const struct message *message,
+static void serialize_position_response(struct spelling *wire_bytes, const struct message *,
                                         const char *wire)
 {
-    (void)message;
     serialize_padded_header(wire_bytes, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
 }
 

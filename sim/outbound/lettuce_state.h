@@ -22,7 +22,7 @@ struct lettuce {
     struct stream read_random;    /* It picks the node for read-from=any and any-replica. */
 };
 
-enum endpoint_role {
+enum endpoint_role : uint8_t {
     ENDPOINT_COMMANDS,
     ENDPOINT_REPLICA,         /* Carries the reads that read-from sends to the replica `node`. */
     ENDPOINT_PIPELINE,        /* Carries one pipeline, and closes when that call has ended. */
@@ -32,7 +32,7 @@ enum endpoint_role {
     ENDPOINT_SLOT_LOOKUP /* Reloads the slot map, and buffers commands until a map is available. */
 };
 
-enum endpoint_state {
+enum endpoint_state : uint8_t {
     ENDPOINT_WAITING = 1, /* It has no socket, and its timer starts the next attempt. */
     ENDPOINT_CONNECTING,
     ENDPOINT_HANDSHAKING,
@@ -55,11 +55,11 @@ struct lettuce_endpoint {
     struct discovery discovery;
     struct row_list buffered, in_flight;
     uint32_t sent, received; /* These count the commands and the replies on this socket. */
-    uint8_t role;            /* enum endpoint_role */
-    uint8_t state;           /* enum endpoint_state */
-    uint8_t refusal;         /* enum refusal */
-    uint8_t is_retired;      /* It takes no new commands, and closes after the last reply. */
-    uint8_t timer_fired;     /* Its timer has fired. */
+    enum endpoint_role role;
+    enum endpoint_state state;
+    uint8_t refusal;     /* enum refusal */
+    uint8_t is_retired;  /* It takes no new commands, and closes after the last reply. */
+    uint8_t timer_fired; /* Its timer has fired. */
     uint8_t is_readable;
     uint8_t socket_lost; /* The socket has been closed by the peer, or has failed. */
     /* The socket has failed, so the oldest command in flight gets the exception. */

@@ -10,7 +10,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/bus_message.h"
 
-enum attempt_state {
+enum attempt_state : uint8_t {
     ATTEMPT_GATED = 1, /* Waiting in sim/resilience. */
     ATTEMPT_RESENDING, /* Waiting for Redisson's retryDelay. */
     ATTEMPT_QUEUED,
@@ -28,7 +28,7 @@ struct outgoing_call {
     uint32_t transport;
     uint32_t mitigation; /* The index of this call in sim/resilience, or 0. */
     uint32_t node;       /* The Redis Cluster node, or 0 until it is known. */
-    uint8_t state;       /* enum attempt_state */
+    enum attempt_state state;
     uint8_t redirects;
     uint8_t expired : 1; /* The attempt's timer has fired. */
     uint8_t resends : 7; /* Redisson's resends within this attempt. */

@@ -16,7 +16,7 @@
 #define CALL_EXCHANGE "rooms" /* The RabbitMQ fanout exchange that receives a RESP_POST. */
 
 /* The choices of `calls_op=`. */
-enum call_op {
+enum call_op : uint8_t {
     CALL_OP_GET,
     CALL_OP_SET,
     CALL_OP_INCR,
@@ -27,7 +27,7 @@ enum call_op {
     CALL_OP_HTTP
 };
 
-enum call_lookup {
+enum call_lookup : uint8_t {
     LOOKUP_DIRECT,
     LOOKUP_SENTINELS, /* Each new connection asks a Sentinel for the master. */
     LOOKUP_CLUSTER    /* Each call goes to the node that serves its slot. */
@@ -39,10 +39,10 @@ struct call_settings {
     uint64_t key_count, value_bytes;
     uint64_t timeout_ns;      /* The timeout of generated requests, or 0 for none. */
     uint32_t max_connections; /* The maximum per node. For a database, 0 means maximumPoolSize. */
-    uint8_t op;               /* enum call_op */
-    uint8_t is_sql;           /* Each call is a transaction of sim/pool. */
-    uint8_t lookup;           /* enum call_lookup */
-    uint8_t reads_later;      /* See struct pool_request. */
+    enum call_op op;
+    uint8_t is_sql; /* Each call is a transaction of sim/pool. */
+    enum call_lookup lookup;
+    uint8_t reads_later; /* See struct pool_request. */
     /* The steps generated for `calls=`, `cache=` and `publish=` use these flags. */
     uint8_t optional, at_start, cached;
     uint8_t keepalive; /* SO_KEEPALIVE, with the three options below. */
@@ -83,7 +83,11 @@ struct call_target {
     uint32_t reads_replicas;
 };
 
-enum call_connection_state { CONNECTION_IS_IDLE = 1, CONNECTION_IS_OPENING, CONNECTION_IS_BUSY };
+enum call_connection_state : uint8_t {
+    CONNECTION_IS_IDLE = 1,
+    CONNECTION_IS_OPENING,
+    CONNECTION_IS_BUSY
+};
 
 struct call_connection {
     uint32_t next; /* The next entry in the target's list of idle connections. */
@@ -94,8 +98,8 @@ struct call_connection {
         struct exchange_link link;
     };
     uint32_t target;
-    uint32_t node;     /* The cluster node, or 0. */
-    uint8_t state;     /* enum call_connection_state */
+    uint32_t node; /* The cluster node, or 0. */
+    enum call_connection_state state;
     uint8_t obsolete;  /* The target has changed, so the connection is closed after this call. */
     uint8_t dedicated; /* The connection belongs to a subscription rather than to the pool. */
     uint8_t is_pooled; /* The connection is established and carries RESP or HTTP for the pool. */

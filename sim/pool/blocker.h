@@ -2,8 +2,6 @@
 #ifndef SIM_POOL_BLOCKER_H
 #define SIM_POOL_BLOCKER_H
 
-#include <stdbool.h>
-
 #include "sim/net/failure_cause.h"
 
 /* `call` is a result of pools_submit, or 0 for the process's oldest call. The cause is empty if the

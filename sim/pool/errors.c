@@ -221,11 +221,11 @@ unsigned pool_throw_exception(struct world *world, uint32_t id, uint32_t call, u
         exception_log(world, id, &cause, "Caused by: ");
     }
     bool is_lease = call != 0 && pool_call_at(world, id, call)->op == POOL_LEASE;
-    switch ((enum pool_failure_kind)failure.kind) {
+    switch (failure.kind) {
     case POOL_FAILURE_SQL_ERROR:
         if (failure.error == SQL_INACTIVE)
             return REFUSED_BROKEN;
-        return is_lease ? refusal_of((enum sql_error)failure.error) : REFUSED_ERROR;
+        return is_lease ? refusal_of(failure.error) : REFUSED_ERROR;
     case POOL_FAILURE_SOCKET_TIMEOUT:
     case POOL_FAILURE_NO_CONNECTION:
         return REFUSED_TIMED_OUT;

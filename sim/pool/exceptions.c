@@ -9,9 +9,9 @@
 
 static enum sql_error failure_sql_error(struct pool_failure failure)
 {
-    switch ((enum pool_failure_kind)failure.kind) {
+    switch (failure.kind) {
     case POOL_FAILURE_SQL_ERROR:
-        return (enum sql_error)failure.error;
+        return failure.error;
     case POOL_FAILURE_BROKEN:
         return SQL_CONNECTION_LOST;
     case POOL_FAILURE_ALREADY_CLOSED:
@@ -32,7 +32,7 @@ const char *exception_state(struct pool_failure failure)
         return failure.dialect == SQL_MYSQL || failure.kind == POOL_FAILURE_SQL_ERROR ? "08S01"
                                                                                       : "08000";
     if (failure.kind == POOL_FAILURE_SQL_ERROR)
-        return sql_error_code(SQL_POSTGRES, (enum sql_error)failure.error);
+        return sql_error_code(SQL_POSTGRES, failure.error);
     return is_connect_error ? "08001" : "08006";
 }
 
@@ -114,7 +114,7 @@ static const char *java_exception_class(struct pool_failure failure)
 {
     if (failure.dialect == SQL_POSTGRES)
         return PSQL;
-    switch ((enum sql_error)failure.error) {
+    switch (failure.error) {
     case SQL_DEADLOCK:
     case SQL_LOCK_TIMEOUT:
         return failure.dialect == SQL_MYSQL

@@ -95,10 +95,9 @@ static bool is_overdue(const struct world *world, uint32_t id, unsigned paramete
     return timeout_ns != 0 && pgbouncer_longest_wait(world, id) > timeout_ns;
 }
 
-static void run_pgbouncer_janitor(struct world *world, uint32_t id, const struct event *event)
+static void run_pgbouncer_janitor(struct world *world, uint32_t id, const struct event *)
 {
     struct pgbouncer *bouncer = pgbouncer_of(world, id);
-    (void)event;
     bouncer->pool.janitor = world_after(world, JANITOR_INTERVAL_NS, id, 0, NULL);
     if (component_at(world, id)->paused)
         return;

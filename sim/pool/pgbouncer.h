@@ -48,7 +48,7 @@ struct pgbouncer_client {
 };
 static_assert(sizeof(struct pgbouncer_client) == 88, "no holes in what is copied and digested");
 
-enum pgbouncer_state {
+enum pgbouncer_state : uint8_t {
     SERVER_LOGIN,
     SERVER_ACTIVE,
     SERVER_IDLE,
@@ -63,7 +63,7 @@ struct pgbouncer_server {
     uint32_t client;
     uint32_t database, pid;
     uint32_t pending_queries; /* The number of queries awaiting a response. */
-    uint8_t state;            /* enum pgbouncer_state */
+    enum pgbouncer_state state;
     uint8_t in_transaction;
     uint8_t obsolete; /* 1 if the connection must be closed as soon as no client is using it. */
     uint8_t unused;

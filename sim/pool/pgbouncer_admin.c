@@ -190,10 +190,8 @@ static bool config_row(const struct world *world, uint32_t id, uint32_t i, struc
     return true;
 }
 
-static bool version_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
+static bool version_row(const struct world *, uint32_t, uint32_t i, struct cells *cells)
 {
-    (void)world;
-    (void)id;
     append_text_cell(cells, "PgBouncer 1.18.0");
     return i == 1;
 }

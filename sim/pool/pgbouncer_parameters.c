@@ -79,7 +79,7 @@ static bool read_max_wait(struct world *world, uint32_t id, struct value *value)
 }
 
 #define COUNTER_FIELD(member) UNIT_COUNT, METRIC_COUNTER, offsetof(struct pgbouncer, member), NULL
-#define GAUGE_FIELD(member)   UNIT_COUNT, METRIC_GAUGE, offsetof(struct pgbouncer, pool.member), NULL
+#define GAUGE_FIELD(member) UNIT_COUNT, METRIC_GAUGE, offsetof(struct pgbouncer, pool.member), NULL
 
 const struct metric pgbouncer_metrics[] = {
     {"connections", GAUGE_FIELD(client_count), "Connected clients", "연결된 클라이언트 수",

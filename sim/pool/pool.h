@@ -47,7 +47,7 @@ enum pool_parameter {
     POOL_READ_FROM,
     POOL_PARAMETERS
 };
-enum pool_rules {
+enum pool_rules : uint32_t {
     POOL_HIKARI,
     POOL_PLAIN,
     POOL_NONE,

@@ -27,7 +27,7 @@ struct pool_timer {
 };
 
 /* The kinds of failure. */
-enum pool_failure_kind {
+enum pool_failure_kind : uint16_t {
     POOL_FAILURE_NONE,
     POOL_FAILURE_SQL_ERROR, /* The database returned an error. */
     POOL_FAILURE_BROKEN,    /* The connection was lost. */
@@ -45,9 +45,9 @@ enum pool_failure_kind {
     POOL_FAILURE_NOT_AVAILABLE /* connectionTimeout expired. */
 };
 struct pool_failure {
-    uint16_t kind;    /* enum pool_failure_kind */
-    uint16_t dialect; /* enum sql_dialect */
-    uint32_t error;   /* enum sql_error, for POOL_FAILURE_SQL_ERROR. */
+    enum pool_failure_kind kind;
+    uint16_t dialect;     /* enum sql_dialect */
+    enum sql_error error; /* Only POOL_FAILURE_SQL_ERROR has it. */
 };
 
 /* A failure and the numbers in its message. In pools.errors, `count` is the number of
@@ -61,7 +61,7 @@ struct exception {
     uint64_t sampled_ns, count;
 };
 
-enum adder_state { ADDER_IDLE, ADDER_CONNECTING, ADDER_SLEEPING };
+enum adder_state : uint32_t { ADDER_IDLE, ADDER_CONNECTING, ADDER_SLEEPING };
 
 /* The effective value of a HikariCP time setting, and the value that was configured. */
 struct pool_limit {
@@ -70,14 +70,14 @@ struct pool_limit {
 
 struct sql_pool {
     char name[NAME_BYTES];
-    uint32_t rules; /* enum pool_rules */
+    enum pool_rules rules;
     uint32_t size;
     uint32_t total; /* The number of connections that count against `size`. */
     uint32_t idle_count, waiting_count;
     /* 1 if a connection was returned and the waiting thread has not woken up yet. */
     uint32_t returned;
     struct row_list idle, waiting;
-    uint32_t adder;        /* enum adder_state */
+    enum adder_state adder;
     uint32_t pending_adds; /* The number of connections requested from the adder. */
     uint32_t dialect;      /* The last known dialect of the database. */
     uint32_t started;      /* 1 once the pool has opened a connection. */
@@ -113,7 +113,12 @@ struct pool_connection {
     struct pool_timer timer, lifetime_timer, keepalive_timer, leak_timer;
 };
 
-enum pool_call_state { CALL_IS_FREE, CALL_IS_WAITING, CALL_HAS_CONNECTION, CALL_IS_FINISHED };
+enum pool_call_state : uint8_t {
+    CALL_IS_FREE,
+    CALL_IS_WAITING,
+    CALL_HAS_CONNECTION,
+    CALL_IS_FINISHED
+};
 struct pool_call {
     uint32_t prev, next; /* Links in the list of waiting or finished calls. */
     uint32_t caller;     /* 0 if no caller expects the result. */
@@ -121,14 +126,14 @@ struct pool_call {
     uint32_t requested_pool; /* The pool that the call was addressed to. A standby may serve it. */
     uint16_t table;          /* The table of a lease's last statement. */
     uint16_t has_result;     /* The lease is in the list `ready_leases`. */
-    uint8_t state;           /* enum pool_call_state */
-    uint8_t op;              /* enum pool_op */
-    uint8_t step;            /* The number of statements that have completed. */
-    uint8_t tracks_write;    /* 1 if the pool numbers the write and updates the ledger. */
-    uint8_t has_key;         /* 1 if the key of the first row was given. */
-    uint8_t reads_back;      /* 1 if the row is read back after the write is acknowledged. */
-    uint8_t rolling_back;    /* 1 while ROLLBACK is in progress after a failed statement. */
-    uint8_t needs_commit;    /* 1 if the transaction ends with an explicit COMMIT. */
+    enum pool_call_state state;
+    uint8_t op;           /* enum pool_op */
+    uint8_t step;         /* The number of statements that have completed. */
+    uint8_t tracks_write; /* 1 if the pool numbers the write and updates the ledger. */
+    uint8_t has_key;      /* 1 if the key of the first row was given. */
+    uint8_t reads_back;   /* 1 if the row is read back after the write is acknowledged. */
+    uint8_t rolling_back; /* 1 while ROLLBACK is in progress after a failed statement. */
+    uint8_t needs_commit; /* 1 if the transaction ends with an explicit COMMIT. */
     uint32_t refusal, database, value_bytes;
     uint32_t view, unused; /* See pools_end_view. */
     union {

@@ -87,9 +87,9 @@ static void describe_amqp_write(struct text *text, const struct message *message
 }
 
 #define AMQP_REQUEST_ROW(type, name, more)                                                         \
-    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
+    [(type) & 0xff] = {name, MESSAGE_IS_REQUEST, more, spelling_write_wire, ""}
 #define AMQP_RESPONSE_ROW(type, name, more)                                                        \
-    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
+    [(type) & 0xff] = {name, MESSAGE_IS_RESPONSE, more, spelling_write_wire, ""}
 
 static const struct message_row message_types[] = {
     [AMQP_HEADER & 0xff] = {"AMQP 0-9-1", MESSAGE_IS_REQUEST, NULL, spelling_write_wire, "AMQP"},

@@ -71,7 +71,7 @@ enum amqp_type {
 };
 
 /* A consumer's decision about a message. */
-enum amqp_outcome { OUTCOME_ACKED, OUTCOME_REQUEUED, OUTCOME_REJECTED };
+enum amqp_outcome : uint16_t { OUTCOME_ACKED, OUTCOME_REQUEUED, OUTCOME_REJECTED };
 
 /* Flags of a published or delivered message. */
 enum amqp_flag {

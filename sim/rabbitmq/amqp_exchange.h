@@ -28,12 +28,12 @@
 #include "sim/net/connector.h"
 #include "sim/rabbitmq/amqp.h"
 
-enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTING, EXCHANGE_OPEN };
+enum exchange_state : uint32_t { EXCHANGE_CLOSED, EXCHANGE_CONNECTING, EXCHANGE_OPEN };
 
 struct exchange_link {
     struct connector connector;
     uint64_t exchange; /* A hash of the exchange's name. */
-    uint32_t state;    /* enum exchange_state */
+    enum exchange_state state;
     uint32_t is_subscriber;
     uint64_t heartbeat_ns;         /* The negotiated timeout; 0 if heartbeats are off. */
     uint64_t received_ns, sent_ns; /* The last frame received and the last heartbeat sent. */

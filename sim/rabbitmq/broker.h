@@ -38,7 +38,7 @@ enum broker_type { BROKER_CLASSIC, BROKER_QUORUM };
 enum broker_overflow { OVERFLOW_DROP_HEAD, OVERFLOW_REJECT_PUBLISH };
 
 /* The state of a message inside the broker. */
-enum entry_state {
+enum entry_state : uint8_t {
     ENTRY_FREE,
     ENTRY_ARRIVED, /* Received, but not yet processed by the queue. */
     ENTRY_READY,
@@ -59,8 +59,8 @@ struct entry {
     uint64_t enqueued_ns; /* When the message entered the queue. */
     uint64_t delivered_ns;
     uint32_t body_bytes, memory_bytes;
-    uint8_t flags;      /* enum amqp_flag */
-    uint8_t state;      /* enum entry_state */
+    uint8_t flags; /* enum amqp_flag */
+    enum entry_state state;
     uint8_t tracked;    /* 1 if message_tracking.c counts it as a copy. */
     uint8_t in_segment; /* 1 if it is in a segment file rather than in the journal. */
     /* The numbers of the index flushes that write its publish and its ack, or 0 if there is no
@@ -68,10 +68,10 @@ struct entry {
     uint32_t publish_flush, ack_flush;
     /* The connection that is waiting for the confirm, or 0. */
     uint32_t confirm_channel, confirm_serial;
-    uint32_t older, newer; /* Links by log index, in a quorum queue. */
-    uint16_t outcome;      /* enum amqp_outcome, in ENTRY_ACKING */
-    uint16_t consumer;     /* The index of its consumer among those of one connection. */
-    uint64_t tag;          /* The publisher's tag or, in a quorum queue, the command. */
+    uint32_t older, newer;     /* Links by log index, in a quorum queue. */
+    enum amqp_outcome outcome; /* It is valid in ENTRY_ACKING. */
+    uint16_t consumer;         /* The index of its consumer among those of one connection. */
+    uint64_t tag;              /* The publisher's tag or, in a quorum queue, the command. */
 };
 
 struct confirm {
@@ -136,7 +136,7 @@ struct segment {
 };
 
 enum alarm { ALARM_MEMORY = 1, ALARM_DISK = 2 };
-enum broker_state {
+enum broker_state : uint32_t {
     BROKER_DOWN,
     BROKER_BOOTING,
     BROKER_WAITING, /* Waiting for its Mnesia tables (mnesia_tables.c). */
@@ -145,7 +145,7 @@ enum broker_state {
     BROKER_PAUSED /* RabbitMQ is stopped, but its Erlang node keeps running. */
 };
 /* The condition that ends a pause (partition.c). */
-enum broker_resume_condition {
+enum broker_resume_condition : uint32_t {
     RESUME_NOT_PAUSED,
     RESUME_ON_MAJORITY,
     RESUME_ON_ALL_NODES,
@@ -154,7 +154,7 @@ enum broker_resume_condition {
 
 struct broker {
     uint64_t published, redelivered, dropped;
-    uint32_t state; /* enum broker_state */
+    enum broker_state state;
     uint32_t alarms;
     /* When the RabbitMQ application last started, and how often it has started. */
     uint64_t started_ns;
@@ -206,7 +206,7 @@ struct broker {
     struct mesh mesh;
 
     /* partition.c */
-    uint32_t resume_condition; /* enum broker_resume_condition */
+    enum broker_resume_condition resume_condition;
     uint32_t unused2;
     uint64_t stopped_ns;
     uint64_t autoheal_losers; /* The nodes that this node has told to restart for autoheal. */

@@ -76,9 +76,9 @@ const struct parameter broker_parameters[] = {
          "재시작됩니다"},
     RESTART_PARAMETER_ROWS(BROKER_PARAMETERS),
 };
-_Static_assert(sizeof broker_parameters / sizeof broker_parameters[0] ==
-                   BROKER_PARAMETERS + RESTART_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof broker_parameters / sizeof broker_parameters[0] ==
+                  BROKER_PARAMETERS + RESTART_PARAMETERS,
+              "a row for each parameter");
 
 /* While the broker is down, `ready` is 0, whatever its files hold. */
 static bool read_ready(struct world *world, uint32_t id, struct value *value)

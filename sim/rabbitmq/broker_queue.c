@@ -13,7 +13,7 @@
 #define MESSAGE_BYTES       959u
 #define INCLUDED_BODY_BYTES 1000u
 #define LAZY_BYTES          3u
-#define QUORUM_BYTES        32u /* The body is only on disk once the log has rolled over (raft_log.c). */
+#define QUORUM_BYTES 32u /* The body is only on disk once the log has rolled over (raft_log.c). */
 /* credit_flow_default_credit. At this mailbox size, channels wait for the queue. */
 #define MAILBOX_MAX 400u
 

@@ -477,7 +477,7 @@ static bool tracking_accepts_writes(const struct world *world, uint32_t id)
 
 /* Checks that the ledger's counts of processed messages, summed over all writers, agree with the
  * tracked messages. */
-static bool tracking_check_counts(const struct world *world, uint32_t member, struct text *mismatch)
+static bool tracking_check_counts(const struct world *world, uint32_t, struct text *mismatch)
 {
     const struct message_tracking_root *root = message_tracking_root(world);
     struct ledger_work actual = {0};
@@ -487,7 +487,6 @@ static bool tracking_check_counts(const struct world *world, uint32_t member, st
         actual.twice += message->processed_count > 1;
     }
     const struct ledger_work recorded = ledger_work_of_all(world);
-    (void)member;
     return !ledger_differs(mismatch, "messages: done", actual.done, recorded.done) &&
            !ledger_differs(mismatch, "messages: done twice", actual.twice, recorded.twice);
 }

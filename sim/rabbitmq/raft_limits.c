@@ -8,7 +8,7 @@
  */
 #include "sim/rabbitmq/broker.h"
 
-#define RESUME_LENGTH(max_length) ((max_length)*8 / 10) /* LOW_LIMIT */
+#define RESUME_LENGTH(max_length) ((max_length) * 8 / 10) /* LOW_LIMIT */
 
 /* --- Settings --------------------------------------------------------------------------------- */
 

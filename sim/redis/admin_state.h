@@ -10,12 +10,12 @@
 #include "sim/net/resp.h"
 
 /* server.failover_state of Redis 7.0 */
-enum redis_failover_state { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
+enum redis_failover_state : uint32_t { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
 
 /* The state of FAILOVER, in which a healthy master hands over its role. The master pauses writes
  * until the replica has caught up, so nothing is lost. */
 struct redis_failover {
-    uint32_t state;  /* enum redis_failover_state */
+    enum redis_failover_state state;
     uint32_t target; /* The component, or 0 for any replica that has caught up. */
     uint32_t force;
     uint32_t unused;
@@ -97,7 +97,7 @@ static inline unsigned calls_type_index(unsigned type)
 }
 
 /* The state of an endless script that is blocking the main thread (commands/script_stuck.c). */
-enum script_busy_state {
+enum script_busy_state : uint32_t {
     STUCK_NO,
     SCRIPT_STUCK_NEW,  /* The script's command has not returned yet. */
     STUCK_SILENT,      /* busy-reply-threshold has not passed yet, so no client is read. */
@@ -108,9 +108,9 @@ enum script_busy_state {
 struct tools {
     uint64_t pause_until_ns; /* The end of CLIENT PAUSE, or 0. */
     uint32_t pause_all;      /* Reads are paused too. */
-    uint32_t stuck;          /* enum script_busy_state */
-    uint64_t script_bytes;   /* The scripts' share of used_memory. */
-    ref scripts;             /* struct scripts, or 0 until it is needed. */
+    enum script_busy_state stuck;
+    uint64_t script_bytes; /* The scripts' share of used_memory. */
+    ref scripts;           /* struct scripts, or 0 until it is needed. */
     uint32_t unused;
     struct redis_failover takeover;
     struct vector slowlog; /* struct slowlog_entry, oldest first. */

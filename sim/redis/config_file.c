@@ -411,7 +411,7 @@ static void config_file_append_option(const struct config_rewriter *rewriter, st
 static void config_file_rewrite(struct world *world, uint32_t id, const bool *selected)
 {
     enum { OPTION_COUNT = STORE_PARAMETERS + STARTUP_OPTIONS };
-    _Static_assert(OPTION_COUNT <= CONFIG_OPTIONS_MAX, "each setting is an option");
+    static_assert(OPTION_COUNT <= CONFIG_OPTIONS_MAX, "each setting is an option");
     bool given[OPTION_COUNT] = {false};
     if (selected != NULL)
         selected = memcpy(given, selected, STORE_PARAMETERS * sizeof *given);

@@ -9,7 +9,6 @@
 #ifndef SIM_REDIS_SCRIPT_ENGINE_H
 #define SIM_REDIS_SCRIPT_ENGINE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct script_bytes {

@@ -50,7 +50,7 @@ enum store_event {
 };
 
 /* What the main thread does. */
-enum store_busy {
+enum store_busy : uint32_t {
     BUSY_NO,
     BUSY_TURN,
     BUSY_TURN_FSYNC,
@@ -86,16 +86,21 @@ enum shutdown { /* How it ends: without NOSAVE or SAVE by its save rules. */
 
 /* Answers -LOADING while it reads; says nothing while its first files go to the disk, or while a
  * full resync frees the old keys. */
-enum store_loading { LOADING_NO, LOADING_FILES, LOADING_OPENS, LOADING_FLUSHES };
+enum store_loading : uint32_t { LOADING_NO, LOADING_FILES, LOADING_OPENS, LOADING_FLUSHES };
 
-enum aof_state { AOF_OFF, AOF_ON, AOF_WAIT_REWRITE };
-enum child_type { CHILD_NONE, CHILD_RDB, CHILD_AOF, CHILD_SOCKET /* into replicas' sockets */ };
-enum child_end { CHILD_RUNS, CHILD_DONE, CHILD_FAILED, CHILD_KILLED };
+enum aof_state : uint16_t { AOF_OFF, AOF_ON, AOF_WAIT_REWRITE };
+enum child_type : uint16_t {
+    CHILD_NONE,
+    CHILD_RDB,
+    CHILD_AOF,
+    CHILD_SOCKET /* into replicas' sockets */
+};
+enum child_end : uint16_t { CHILD_RUNS, CHILD_DONE, CHILD_FAILED, CHILD_KILLED };
 
 /* A forked process that writes a snapshot or a new base file. */
 struct child {
-    uint16_t type; /* enum child_type */
-    uint16_t end;  /* enum child_end: known to the parent at its next cron */
+    enum child_type type;
+    enum child_end end; /* The parent learns it at its next cron. */
     uint32_t file;
     uint32_t pid;
     uint32_t orphan;   /* its parent is gone */
@@ -130,7 +135,7 @@ struct cow {
 };
 
 struct aof {
-    uint16_t state;       /* enum aof_state */
+    enum aof_state state;
     uint16_t selected;    /* the database of the file's last SELECT + 1; 0 none */
     uint16_t write_error; /* 1: MISCONF */
     uint16_t bio_error;
@@ -208,9 +213,9 @@ struct asked {
 
 struct store {
     /* What each turn touches comes first: in a world of many stores each cache line counts. */
-    uint32_t busy;         /* enum store_busy */
-    uint32_t wants;        /* enum store_want */
-    uint32_t loading;      /* enum store_loading */
+    enum store_busy busy;
+    uint32_t wants; /* enum store_want */
+    enum store_loading loading;
     ref cluster;           /* struct cluster; 0: cluster-enabled no */
     uint64_t stall_ns;     /* what the main thread owes */
     uint64_t extra_ns;     /* CPU time of copied pages, for the next turn */

@@ -25,8 +25,8 @@ struct breaker {
     ref ring;      /* struct call_counts[size], with one entry per call or per second. */
     uint32_t size; /* 0 until the first result. */
     uint32_t is_time_based;
-    uint32_t state; /* enum breaker_state */
-    uint64_t head;  /* Number of the latest call or second. */
+    enum breaker_state state;
+    uint64_t head; /* Number of the latest call or second. */
     struct call_counts sum;
     uint64_t minimum_calls; /* Results needed before the breaker can change state. */
     uint64_t permits;       /* Permits issued while half-open. */

@@ -63,7 +63,7 @@ enum mitigation_retry_parameter {
     MITIGATION_RETRY_PARAMETERS
 };
 
-enum breaker_state { BREAKER_CLOSED, BREAKER_HALF_OPEN, BREAKER_OPEN };
+enum breaker_state : uint32_t { BREAKER_CLOSED, BREAKER_HALF_OPEN, BREAKER_OPEN };
 #define BREAKER_STATES "closed|half_open|open" /* For a kind's metric_named. */
 
 /* The effective settings, resolved from the Resilience4j names and the short names. */

@@ -11,7 +11,7 @@
                 */
 #define JITTER_FULL          UINT64_MAX
 #define EXCEPTION_NAME_BYTES 128
-_Static_assert(MITIGATION_PARAMETERS <= 32, "`overruled` has a bit for each");
+static_assert(MITIGATION_PARAMETERS <= 32, "`overruled` has a bit for each");
 
 static bool is_given(const struct world *world, uint32_t id, enum mitigation_parameter setting)
 {

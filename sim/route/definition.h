@@ -16,7 +16,7 @@
 #define ROUTE_LIMIT_MAX     1000u
 #define ROUTES_MAX          256u
 
-enum term_type {
+enum term_type : uint32_t {
     TERM_ABSENT,
     TERM_NUMBER,
     TERM_VARIABLE,
@@ -30,12 +30,12 @@ enum term_type {
 };
 
 struct route_term {
-    int64_t number;   /* The number, the N of random(N), or the variable's index from 0. */
-    uint32_t type;    /* enum term_type */
+    int64_t number; /* The number, the N of random(N), or the variable's index from 0. */
+    enum term_type type;
     uint32_t is_list; /* The variable holds a LIST (or nil).  A variable never changes its type. */
 };
 
-enum route_operator {
+enum route_operator : uint32_t {
     OPERATOR_NONE,
     OPERATOR_ADD,
     OPERATOR_SUBTRACT,
@@ -53,7 +53,7 @@ enum route_operator {
 /* A VALUE or a CONDITION.  It is absent if `left` is, and is only `left` with OPERATOR_NONE. */
 struct route_expression {
     struct route_term left, right;
-    uint32_t op; /* enum route_operator */
+    enum route_operator op;
     uint32_t unused;
 };
 
@@ -64,7 +64,7 @@ enum step_type {
     STEP_TYPES
 };
 
-enum step_class {
+enum step_class : uint8_t {
     STEP_CLASS_LOCAL,
     STEP_CLASS_SQL, /* The statements, and `begin` and `commit`. */
     STEP_CLASS_REDIS,
@@ -85,14 +85,14 @@ enum step_trait {
 };
 
 struct step_properties {
-    uint8_t step_class; /* enum step_class */
-    uint8_t traits;     /* enum step_trait */
+    enum step_class step_class;
+    uint8_t traits; /* enum step_trait */
 };
 extern const struct step_properties step_properties[STEP_TYPES];
 
 static inline enum step_class step_class_of(enum step_type type)
 {
-    return (enum step_class)step_properties[type].step_class;
+    return step_properties[type].step_class;
 }
 
 static inline bool step_has_trait(enum step_type type, enum step_trait trait)
@@ -173,7 +173,7 @@ struct route_line_stats {
 };
 
 /* Whether a line belongs to an AFTER_COMMIT listener of the transaction before it. */
-enum route_listener {
+enum route_listener : uint32_t {
     LISTENER_NONE,
     /* The line is part of a `begin requires-new`, or a later line is in the listener. */
     LISTENER_IMPLIED,
@@ -186,9 +186,9 @@ struct route_line {
     uint8_t iterator;                  /* The index + 1 of the variable of `for`, or 0. */
     uint8_t variable;                  /* The index + 1 of the variable before `=`, or 0. */
     name_id caught_error;              /* NAME_NONE if the line has no `catch`. */
-    ref text;            /* The line as it was written, or 0 if it is printed from its steps. */
-    uint32_t listener;   /* enum route_listener */
-    int32_t site_offset; /* See line_identity.h. */
+    ref text; /* The line as it was written, or 0 if it is printed from its steps. */
+    enum route_listener listener;
+    int32_t site_offset;             /* See line_identity.h. */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
     struct route_line_stats stats;
 };

@@ -83,9 +83,8 @@ static void cpu_step_start(struct world *world, struct run *run, const struct ro
     cpu_run_charged(world, run->process, time_ns, (uint8_t)runs->event, payload);
 }
 
-static void local_timer(struct world *world, struct run *run, const struct route_step *step)
+static void local_timer(struct world *world, struct run *run, const struct route_step *)
 {
-    (void)step;
     run_done(world, run, (struct sql_value){0});
 }
 

@@ -144,7 +144,7 @@ static const struct metric route_metrics[] = {
      .sense = SENSE_HARM),
     OUTCOMES_16(0), OUTCOMES_16(16), OUTCOMES_16(32), OUTCOMES_16(48)};
 /* clang-format on */
-_Static_assert(ROUTE_OUTCOMES_MAX == 64, "Each outcome needs a row, and a bit in `thrown`.");
+static_assert(ROUTE_OUTCOMES_MAX == 64, "Each outcome needs a row, and a bit in `thrown`.");
 
 static const char *outcome_metric(const struct world *world, uint32_t id, unsigned index)
 {

@@ -1,5 +1,8 @@
 /* Parses the operands of steps: terms, variables, components, items and outcomes. */
 #include "sim/engine/ascii.h"
+
+#include <stdckdint.h>
+
 #include "sim/engine/need.h"
 #include "sim/engine/str.h"
 #include "sim/kafka/broker.h"
@@ -207,9 +210,8 @@ bool parse_number(struct parser *p, const char *word, const char *digits, int64_
     }
     *number = 0;
     for (const char *c = magnitude; *c; c++)
-        overflows |=
-            *c != ',' && (__builtin_mul_overflow(*number, 10, number) ||
-                          __builtin_add_overflow(*number, negative ? '0' - *c : *c - '0', number));
+        overflows |= *c != ',' && (ckd_mul(number, *number, 10) ||
+                                   ckd_add(number, *number, negative ? '0' - *c : *c - '0'));
     if (!overflows && *number >= min && *number <= max)
         return true;
     error_set(p->error, ERROR_OUT_OF_RANGE, 0, digits);

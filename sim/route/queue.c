@@ -188,9 +188,8 @@ static void publish_result(struct world *world, struct run *run, const struct ro
 }
 
 /* The acknowledgment is late.  The producer keeps the record, so it may still arrive. */
-static void publish_expired(struct world *world, struct run *run, const struct route_step *step)
+static void publish_expired(struct world *world, struct run *run, const struct route_step *)
 {
-    (void)step;
     struct call_result result;
     publishers_abandon(world, run->process, &publish_state_of(world, run->process)->publishers,
                        (uint32_t)run->scratch[SCRATCH_PUBLICATION]);
@@ -208,9 +207,8 @@ static void publish_on_socket_event(struct world *world, uint32_t id,
     drain_publications(world, id);
 }
 
-static void publish_timer(struct world *world, uint32_t id, uint32_t caller, uint64_t due_ns)
+static void publish_timer(struct world *world, uint32_t id, uint32_t, uint64_t due_ns)
 {
-    (void)caller;
     struct publish_state *state = publish_state_of(world, id);
     if (due_ns != state->timer_ns)
         return;

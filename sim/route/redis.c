@@ -229,9 +229,8 @@ static void redis_run_ended(struct world *world, struct run *run)
     }
 }
 
-static void redis_timer(struct world *world, struct run *run, const struct route_step *step)
+static void redis_timer(struct world *world, struct run *run, const struct route_step *)
 {
-    (void)step;
     run_queue_leave(world, run->process, (uint32_t)run->scratch[SCRATCH_QUEUE_ENTRY]);
     run_fail(world, run, REFUSED_TIMED_OUT, NAME_NONE);
 }

@@ -34,7 +34,7 @@ struct acquisition {
     /* The lock of such an attempt is being released, and the replicas are asked to confirm that. */
     uint8_t is_released : 1;
 };
-_Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
+static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
 
 struct lock_subscription {
     uint32_t target;

@@ -8,7 +8,7 @@
 #define ROUTE_OUTCOMES_MAX 64u /* Custom outcome names, counted over all edits. */
 #define BALANCER_HOPS_MAX  4u  /* Balancers may form a cycle. */
 
-enum route_fault {
+enum route_fault : uint32_t {
     ROUTE_FAULT_NONE,
     ROUTE_FAULT_KILL,
     ROUTE_FAULT_PAUSE,
@@ -19,7 +19,7 @@ enum route_fault {
 /* A pending `break`. The interpreter fires it for a run of the current definition, and then
  * zeroes it. */
 struct route_break {
-    uint32_t fault;       /* enum route_fault */
+    enum route_fault fault;
     uint32_t line;        /* Counted from 0. */
     uint64_t duration_ns; /* 0 pauses the process until `resume`. */
 };

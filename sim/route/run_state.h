@@ -47,7 +47,7 @@ struct run_session {
 
 #define RUN_TRANSACTIONS_MAX 2u
 
-enum run_state {
+enum run_state : uint8_t {
     RUN_IS_FREE,
     RUN_IS_BETWEEN_LINES, /* The next line has not started. */
     RUN_IS_STARTING,      /* The executor's `start` is active. */
@@ -56,7 +56,7 @@ enum run_state {
     RUN_IS_DELAYED /* Delayed by `break` or a hold, or before a transaction is retried. */
 };
 
-enum run_hold { RUN_NOT_HELD, RUN_HELD, RUN_RELEASED };
+enum run_hold : uint8_t { RUN_NOT_HELD, RUN_HELD, RUN_RELEASED };
 
 struct run {
     uint32_t prev, next; /* Links in the list of ready runs or of spare runs. */
@@ -69,9 +69,9 @@ struct run {
     /* run_start clears the fields from here to `key`. */
     uint64_t write; /* The last acknowledged write. */
     event_id timer;
-    uint8_t state;      /* enum run_state */
+    enum run_state state;
     uint8_t is_ready;   /* The run is in the ready list. */
-    uint8_t wait;       /* enum run_wait.  An executor sets it, and it is reset for each step. */
+    enum run_wait wait; /* An executor sets it, and it is reset for each step. */
     uint8_t phase;      /* Private to the executor, and 0 at `start`. */
     uint8_t in_handler; /* The step after `catch` is running. */
     uint8_t in_cleanup; /* Only the cleanup remains. */
@@ -85,7 +85,7 @@ struct run {
     uint8_t has_lists; /* A variable may own memory. */
     uint8_t uses_cpu;
     uint8_t in_listener; /* A transaction has committed, and its listener has not ended yet. */
-    uint8_t hold;        /* enum run_hold */
+    enum run_hold hold;
     /* The keys that the run is loading (QUEUE_FLIGHT). Only the Redis executor uses this. */
     uint32_t first_flight;
     ref persistence_context; /* 0 if the run has none. */

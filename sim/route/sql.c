@@ -344,10 +344,9 @@ static void sql_start(struct world *world, struct run *run, const struct route_s
     }
 }
 
-static void sql_timeout(struct world *world, struct run *run, const struct route_step *step)
+static void sql_timeout(struct world *world, struct run *run, const struct route_step *)
 {
     const struct run_session *session = &run->sessions[run->phase];
-    (void)step;
     component_log_often_at(world, run->process, SEVERITY_ERROR,
                            "java.util.concurrent.TimeoutException: the database did not answer "
                            "within the step's timeout");

@@ -15,7 +15,7 @@ void run_list_free(struct world *world, struct sql_value *value)
 struct sql_value run_term(struct world *world, struct run *run, const struct route_term *term)
 {
     const uint32_t request = run->origin.request;
-    switch ((enum term_type)term->type) {
+    switch (term->type) {
     case TERM_NUMBER:
         return sql_number(term->number);
     case TERM_VARIABLE: {

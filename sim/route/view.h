@@ -5,7 +5,7 @@
 #include "sim/engine/world.h"
 
 /* What a request on a line is doing. */
-enum run_wait {
+enum run_wait : uint8_t {
     RUN_WAIT_NONE, /* The request is using the CPU, or its statement or command is in flight. */
     RUN_WAIT_POOL,
     RUN_WAIT_LOCK,

@@ -47,7 +47,7 @@ enum instance_flag {
     SRI_SCRIPT_KILL_SENT = 4096
 };
 
-enum failover_state {
+enum failover_state : uint32_t {
     FAILOVER_NONE,
     FAILOVER_WAIT_START,
     FAILOVER_SELECT_SLAVE,
@@ -86,7 +86,7 @@ struct sentinel {
     uint64_t epoch, config_epoch;
     uint64_t failover_epoch, failover_start, failover_change;
     uint64_t delay_logged;
-    uint32_t state;    /* enum failover_state */
+    enum failover_state state;
     uint32_t promoted; /* component of the replica that was chosen */
     struct instance master;
     struct vector slaves, sentinels; /* struct instance */

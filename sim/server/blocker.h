@@ -2,8 +2,6 @@
 #ifndef SIM_SERVER_BLOCKER_H
 #define SIM_SERVER_BLOCKER_H
 
-#include <stdbool.h>
-
 #include "sim/net/failure_cause.h"
 
 /* `number` is the client's number for the request, or 0 for a handshake. The cause is empty if

@@ -31,7 +31,7 @@
 #include "sim/server/server.h"
 #include "sim/server/cached_settings.h"
 
-enum channel_state {
+enum channel_state : uint16_t {
     CHANNEL_FREE,
     CHANNEL_ACCEPTING, /* accept() has it, its CPU time is not spent */
     CHANNEL_SECURING,  /* the TLS handshake */
@@ -62,7 +62,7 @@ struct channel {
     uint32_t requests;      /* taken on it */
     uint32_t jobs;          /* of it, under way */
     uint32_t loop;          /* model=eventloop: whose it is */
-    uint16_t state;         /* enum channel_state */
+    enum channel_state state;
     uint16_t flags;
     struct job_queue writing; /* answers that the kernel did not take whole; h2: in turns */
     uint16_t tls;             /* enum tls_version: while CHANNEL_SECURING the highest it takes */
@@ -102,7 +102,7 @@ struct kept {
     struct ws_who who;
 };
 
-enum job_state {
+enum job_state : uint16_t {
     JOB_WAITING = 1, /* for a thread, or for its loop */
     JOB_WORKS,       /* CPU */
     JOB_AWAY,        /* external */
@@ -120,7 +120,7 @@ enum job_thread { THREAD_NONE, THREAD_REQUEST, THREAD_INBOUND, THREAD_OUTBOUND }
 struct job {
     uint32_t next; /* in the queue that it stands in; of a free row the next free */
     uint32_t channel;
-    uint16_t state; /* enum job_state */
+    enum job_state state;
     uint16_t status;
     uint16_t flags;     /* of the request */
     uint8_t thread;     /* enum job_thread */
@@ -182,7 +182,7 @@ struct loop {
 };
 
 /* The stages of a graceful shutdown. Each has its own shutdown_timeout. */
-enum drain_phase {
+enum drain_phase : uint16_t {
     DRAIN_NONE,
     DRAIN_REQUESTS, /* SIGTERM has arrived, and the requests in progress may finish. */
     DRAIN_HANDLERS  /* Tomcat has closed its connections, and Spring waits for its executors. */
@@ -251,9 +251,9 @@ struct server {
     event_id timer; /* for the one that idles the longest */
     uint64_t timer_ns;
     uint64_t poller_woke_ns, poller_scanned_ns; /* Tomcat's check for idle connections */
-    event_id life_event;  /* lifetime.c: it has started, or its time to end is over */
-    uint16_t ready;       /* It has started to listen. */
-    uint16_t draining;    /* enum drain_phase */
+    event_id life_event; /* lifetime.c: it has started, or its time to end is over */
+    uint16_t ready;      /* It has started to listen. */
+    enum drain_phase draining;
     uint32_t starts_late; /* 1: life_event fired while it was paused */
     uint64_t aborts;      /* life_event is its end, with this status; 0 not */
 

@@ -11,7 +11,7 @@
 
 #define DEFAULTS_DIRECTORY "/etc/default"
 
-_Static_assert(TEXT_FILE_BYTES_MAX < CONFIG_TEXT_BYTES, "one buffer holds either kind of file");
+static_assert(TEXT_FILE_BYTES_MAX < CONFIG_TEXT_BYTES, "one buffer holds either kind of file");
 
 static const struct error_code config_not_writable = {
     .message = {{"`{0}` cannot be written; use /root, /tmp, or /etc/nginx after adding an nginx",

@@ -62,9 +62,8 @@ static void descriptor_append_link(struct descriptor_walk *walk)
         SAY(text, "{} -> socket:[{}]\n", N(fd), N(descriptor_inode(walk, fd)));
 }
 
-static void descriptor_visit_link(void *user, const struct ss_row *row)
+static void descriptor_visit_link(void *user, const struct ss_row *)
 {
-    (void)row;
     descriptor_append_link(user);
 }
 

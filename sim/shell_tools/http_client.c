@@ -85,10 +85,9 @@ static void client_on_socket(void *user, uint32_t machine, uint32_t socket, enum
 }
 
 /* A successful response does not carry the route's outcome, so it is taken from the trace. */
-static void client_on_trace(void *user, struct world *world, const struct record *record)
+static void client_on_trace(void *user, struct world *, const struct record *record)
 {
     struct http_client *client = user;
-    (void)world;
     if (record->what == TRACE_ROUTE_ENDED && record->a == client->request_id &&
         record->who == client->request.responder)
         client->outcome = (name_id)record->b;

@@ -180,7 +180,7 @@ static size_t collect_unfolded_lines(const struct world *world, uint32_t id, str
 uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *text,
                           uint64_t *modified_ns)
 {
-    _Static_assert(UNFOLDED_LINES_MAX >= 2 * COMPONENT_LOG_LINES, "both kinds of log fit");
+    static_assert(UNFOLDED_LINES_MAX >= 2 * COMPONENT_LOG_LINES, "both kinds of log fit");
     struct written lines[UNFOLDED_LINES_MAX];
     const size_t count = log_has_every_line(world, id) ? collect_unfolded_lines(world, id, lines)
                                                        : collect_log_lines(world, id, lines);

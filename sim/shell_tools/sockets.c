@@ -268,9 +268,8 @@ static void ss_print_row(void *user, const struct ss_row *row)
     text_add_char(table->text, '\n');
 }
 
-static void ss_count_row(void *user, const struct ss_row *row)
+static void ss_count_row(void *user, const struct ss_row *)
 {
-    (void)row;
     ++*(uint64_t *)user;
 }
 

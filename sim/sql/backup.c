@@ -16,7 +16,7 @@
 #define TRANSFER_TIMEOUT_NS (900 * SECOND_NS) /* How long TCP waits for an unresponsive peer. */
 #define BACKUPS_RETAINED    30u               /* Per database, backup kind and machine. */
 
-_Static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
+static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
 
 /* --- Backup files ----------------------------------------------------------------------------- */
 
@@ -283,7 +283,7 @@ void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint3
                   unsigned lock)
 {
     const struct sql *db = sql_of(world, id);
-    struct job job = {.kind = kind,
+    struct job job = {.kind = (enum job_kind)kind,
                       .machine = machine,
                       .bytes = db->tables.bytes + BACKUP_HEADER_BYTES,
                       .locks.mode = lock};

@@ -9,7 +9,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/sql.h"
 
-enum backup_kind { BACKUP_DUMP = 1, BACKUP_BASE, BACKUP_ARCHIVE };
+enum backup_kind : uint16_t { BACKUP_DUMP = 1, BACKUP_BASE, BACKUP_ARCHIVE };
 
 /* Starts a dump or a base backup. As with cron, a failure appears only in the log. `lock` is the
  * lock_mode in which the backup locks the tables, or 0. */

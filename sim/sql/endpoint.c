@@ -91,10 +91,9 @@ static void start_health_check(struct world *world, uint32_t id, struct endpoint
     tcp_send(world, node->socket, id, &ping);
 }
 
-static void tick(struct world *world, uint32_t id, const struct event *event)
+static void tick(struct world *world, uint32_t id, const struct event *)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
-    (void)event;
     endpoint->timer =
         world_after(world, parameter_get(world, id, ENDPOINT_CHECK_INTERVAL), id, 0, NULL);
     if (component_at(world, id)->paused)

@@ -20,7 +20,7 @@ enum {
     ENDPOINT_PARAMETERS
 };
 
-enum endpoint_phase {
+enum endpoint_phase : uint32_t {
     ENDPOINT_WATCHING,
     ENDPOINT_CATCHING_UP, /* The primary is read-only, and the candidate receives its last writes.
                            */
@@ -43,7 +43,7 @@ struct endpoint_node {
 struct endpoint {
     struct dns_record record;
     struct endpoint_node nodes[ENDPOINT_MAX_NODES];
-    uint32_t phase;     /* enum endpoint_phase */
+    enum endpoint_phase phase;
     uint32_t candidate; /* An index into `nodes`, unless the phase is ENDPOINT_WATCHING. */
     uint64_t phase_start_ns;
     uint64_t fenced; /* 1 while this promotion keeps the old primary read-only. */

@@ -30,7 +30,7 @@ struct lock_object {
 };
 
 /* PostgreSQL waits for a row in two steps, and each wait has its own timers. */
-enum row_wait {
+enum row_wait : uint8_t {
     ROW_QUEUED,         /* Waiting for the tuple lock. All other waits also have this value. */
     ROW_TUPLE_LOCK,     /* Holds the tuple lock and waits for the transaction that has the row. */
     ROW_FOLLOWED_UPDATE /* Followed an update to a new row version, and needs no tuple lock. */
@@ -42,9 +42,9 @@ struct claim {
     uint32_t prev, next; /* Links among the holders or the waiters. */
     uint32_t next_held;  /* The session's next claim. */
     uint32_t object, session;
-    uint8_t mode;        /* enum lock_mode */
-    uint8_t kind;        /* enum lock_kind */
-    uint8_t step;        /* enum row_wait */
+    uint8_t mode; /* enum lock_mode */
+    enum lock_kind kind;
+    enum row_wait step;
     uint8_t skips_queue; /* The claim does not wait for the claims ahead of it. */
     uint64_t indexes;    /* With a secondary UNIQUE key, the bits of enum locked_index. */
     uint64_t since_ns;

@@ -10,7 +10,7 @@
 #define LOCK_VIEW_HOLDERS 4u
 #define LOCK_VIEW_WAITERS 32u
 
-enum lock_activity {
+enum lock_activity : uint32_t {
     LOCK_ACTIVITY_SELECT, /* Statements of an application. */
     LOCK_ACTIVITY_WRITE,
     LOCK_ACTIVITY_LONG_TRANSACTION, /* This and the following are admin sessions. */
@@ -23,10 +23,10 @@ enum lock_activity {
 struct lock_party {
     uint32_t pid;         /* As the database's own session lists show it. */
     uint32_t blocker_pid; /* The pid of its blocker, or 0 if it holds the lock. */
-    uint32_t activity;    /* enum lock_activity */
-    uint32_t exclusive;   /* 1 if the lock is exclusive. */
-    uint64_t since_ns;    /* When it got the lock or began to wait. */
-    uint64_t work_ns;     /* How long an ALTER takes once it has the table. */
+    enum lock_activity activity;
+    uint32_t exclusive; /* 1 if the lock is exclusive. */
+    uint64_t since_ns;  /* When it got the lock or began to wait. */
+    uint64_t work_ns;   /* How long an ALTER takes once it has the table. */
 };
 
 struct lock_queue_snapshot {

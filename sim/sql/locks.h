@@ -59,7 +59,7 @@ static inline bool lock_is_for_writing(unsigned mode)
 /* InnoDB keeps one structure for the locks of each kind, and counts these to choose a deadlock's
  * victim. The lock of an insert is implicit, and needs no structure until another session
  * requests it. */
-enum lock_kind {
+enum lock_kind : uint8_t {
     LOCK_RECORD,
     LOCK_NEXT_KEY,
     LOCK_GAP_ONLY,

@@ -46,7 +46,7 @@ struct transaction {
     uint32_t out_order;      /* The earliest committed writer of data that this transaction read. */
     uint32_t prepare_order;  /* When its own commit began. */
     uint32_t snapshot;
-    uint8_t isolation;   /* enum sql_isolation; 0 before the first query. */
+    enum sql_isolation isolation; /* 0 before the first query. */
     uint8_t reads_dirty; /* InnoDB's READ UNCOMMITTED, which otherwise acts as READ COMMITTED. */
     uint8_t has_snapshot;
     uint8_t locked_rows; /* PostgreSQL writes a row lock into the row, and has to flush that. */

@@ -66,13 +66,13 @@ enum replication_event_type {
     REPL_EVENT_LOCK_LOGGED
 };
 
-enum sender_state { SENDER_FREE, SENDER_BACKUP, SENDER_CATCHUP, SENDER_STREAMING };
+enum sender_state : uint32_t { SENDER_FREE, SENDER_BACKUP, SENDER_CATCHUP, SENDER_STREAMING };
 
 /* A walsender or a binlog dump thread. */
 struct sender {
     char name[SLOT_NAME_BYTES];
     uint32_t socket, peer;
-    uint32_t state;    /* enum sender_state */
+    enum sender_state state;
     uint32_t priority; /* Position in synchronous_standby_names, from 1, or 0 if not listed. */
     uint32_t sent;
     uint32_t positions[3]; /* Positions that the standby has written, synced and applied. */
@@ -139,12 +139,12 @@ struct sync_replication_waits {
     event_id timer;
 };
 
-enum job_kind { JOB_FREE, JOB_DUMP = BACKUP_DUMP, JOB_BASE, JOB_ARCHIVE, JOB_RESTORE };
+enum job_kind : uint32_t { JOB_FREE, JOB_DUMP = BACKUP_DUMP, JOB_BASE, JOB_ARCHIVE, JOB_RESTORE };
 
 /* A file transfer between the database and a machine. */
 struct job {
     char name[48];
-    uint32_t kind;                   /* enum job_kind */
+    enum job_kind kind;
     uint32_t machine, machine_order; /* The remote machine. */
     uint32_t started;
     struct tip tip;
@@ -298,7 +298,7 @@ struct tip vault_tip_at_time(const struct world *world, struct tip tip, uint64_t
 
 /* The metadata of a backup, stored in its file's `mark`. */
 struct backup_label {
-    uint16_t kind; /* enum backup_kind */
+    enum backup_kind kind;
     uint16_t database_kind;
     uint32_t member;
     struct tip tip;

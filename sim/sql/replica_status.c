@@ -130,7 +130,7 @@ static void append_position_range(struct text *text, const struct message *messa
     text_printf(text, " %u..%u", message->wal.first, message->wal.last);
 }
 
-#define ROW(type, name, way, more) [(type)&0xff] = {name, way, more, NULL, NULL}
+#define ROW(type, name, way, more) [(type) & 0xff] = {name, way, more, NULL, NULL}
 static const struct message_row rows[] = {
     ROW(REPL_MSG_START, "START_REPLICATION", MESSAGE_IS_REQUEST, NULL),
     ROW(REPL_MSG_STREAMING, "Streaming", MESSAGE_IS_RESPONSE, NULL),

@@ -136,10 +136,10 @@ static int64_t row_set_version(struct world *world, struct sql *db, struct table
         row_existence_changed(world, table, index);
     row_value_changed(world, table, index);
     table->rows += (uint64_t)(int64_t)growth;
-    table->sum += (uint64_t) new.number - (uint64_t)old.number;
+    table->sum += (uint64_t)new.number - (uint64_t)old.number;
     if (growth != 0 && table->has_serials && rows_count(&view, row.key, row.key) > node->exists)
         table->duplicates += (uint64_t)(int64_t)growth;
-    return (int64_t) new.depth - old.depth;
+    return (int64_t)new.depth - old.depth;
 }
 
 static bool is_update(const struct sql_record *record)

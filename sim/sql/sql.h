@@ -60,7 +60,7 @@ void sql_set_read_only(struct world *world, uint32_t id, bool read_only);
 
 /* --- The log (sql_log.c, sql_files.c) --------------------------------------------------------- */
 
-enum sql_change {
+enum sql_change : uint8_t {
     CHANGE_NOTHING,
     CHANGE_INSERT,
     CHANGE_UPDATE,
@@ -86,7 +86,7 @@ struct sql_record {
     uint32_t origin; /* The ledger member that committed it. With time_ns, it distinguishes logs. */
     uint32_t previous_version; /* Position of the row's previous version. Local to this database. */
     uint16_t table;
-    uint8_t change; /* enum sql_change */
+    enum sql_change change;
     uint8_t flags;
     uint32_t acked_sum; /* Fenwick tree sum (sql_ledger.c). */
     union {
@@ -186,7 +186,7 @@ struct sql_tables {
 
 /* --- Sessions (sql_sessions.c, sql_statement.c) ----------------------------------------------- */
 
-enum sql_state {
+enum sql_state : uint8_t {
     SESSION_FREE,
     SESSION_LOGGING_IN,
     SESSION_IDLE,
@@ -204,7 +204,7 @@ struct sql_session {
     uint32_t socket; /* 0 for an admin session, or if the peer has disconnected. */
     uint32_t peer;   /* The client component, or 0 for an admin session. */
     uint32_t pid;    /* Or MySQL's Id. It is never reused. */
-    uint8_t state;   /* enum sql_state */
+    enum sql_state state;
     uint8_t in_transaction, aborted;
     uint8_t level, transaction_level; /* enum sql_level */
     uint8_t prepared;
@@ -236,7 +236,7 @@ struct sql_session {
 
 /* --- The process (sql.c, sql_lifecycle.c) ----------------------------------------------------- */
 
-enum sql_phase {
+enum sql_phase : uint32_t {
     SQL_DOWN,
     SQL_BOOTING,
     SQL_RECOVERS,
@@ -245,7 +245,7 @@ enum sql_phase {
     SQL_DRAINING, /* In a smart shutdown. */
     SQL_STOPPING  /* Writing the shutdown checkpoint. */
 };
-enum sql_stop { STOP_FAST, STOP_SMART, STOP_IMMEDIATE };
+enum sql_stop : uint32_t { STOP_FAST, STOP_SMART, STOP_IMMEDIATE };
 
 enum sql_event {
     SQL_EVENT_BOOTED,
@@ -281,8 +281,8 @@ struct sql {
     struct row_list waiting[SQL_LEVELS]; /* Commits waiting for a standby. */
     struct vector deferred_events;       /* struct late_event */
     uint32_t dialect;                    /* enum sql_dialect */
-    uint32_t phase;                      /* enum sql_phase */
-    uint32_t stop;                       /* enum sql_stop: the shutdown mode of the next SIGTERM. */
+    enum sql_phase phase;
+    enum sql_stop stop;  /* The shutdown mode of the next SIGTERM. */
     uint32_t generation; /* Counts starts and crashes, so that older events are ignored. */
     uint32_t member;     /* The database's member number in the ledger. */
     uint32_t last_pid;

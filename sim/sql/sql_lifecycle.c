@@ -91,7 +91,7 @@ void sql_process_session_closed(struct world *world, uint32_t id)
 void sql_process_stop(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    const enum sql_stop mode = (enum sql_stop)db->stop;
+    const enum sql_stop mode = db->stop;
     db->stop = STOP_FAST;
     if (!component_at(world, id)->up || (db->phase == SQL_STOPPING && mode != STOP_IMMEDIATE))
         return;

@@ -72,9 +72,9 @@ enum {
     MY_KEY_ROWS = MY_QUERY_ROWS + QUERY_PARAMETERS,
     MY_END = MY_KEY_ROWS + KEY_PARAMETERS
 };
-_Static_assert(PG_END == POSTGRES_PARAMETERS && MY_END == MYSQL_PARAMETERS &&
-                   MARIADB_END == MARIADB_PARAMETERS,
-               "as the header says");
+static_assert(PG_END == POSTGRES_PARAMETERS && MY_END == MYSQL_PARAMETERS &&
+                  MARIADB_END == MARIADB_PARAMETERS,
+              "as the header says");
 
 /* clang-format off */
 #define COMMON_ROWS(connections, memory, speed, startup)                                           \

@@ -6,7 +6,7 @@
 
 #define AUTO_COMMIT_NS (5 * SECOND_NS) /* auto.commit.interval.ms */
 
-enum reader_stage {
+enum reader_stage : uint32_t {
     READER_UNJOINED, /* It has to join the group. */
     READER_JOINING,  /* It waits for the join response, which comes when all members have joined. */
     READER_FETCHING_OFFSETS, /* It waits for the committed offsets of its partitions. */
@@ -49,7 +49,7 @@ struct reader_record {
 
 struct reader {
     struct kafka_view view;
-    uint32_t stage; /* enum reader_stage */
+    enum reader_stage stage;
     uint32_t group, generation;
     uint32_t must_join;        /* 1 if it must rejoin on its next poll. */
     uint32_t committing;       /* The broker whose commit response is pending, or 0. */

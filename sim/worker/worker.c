@@ -465,10 +465,8 @@ static const struct over_time worker_over_time[] = {
     {"lag", {"waiting messages", "대기 메시지"}},
     {NULL, {NULL, NULL}}};
 
-static unsigned worker_request_flags(const struct world *world, uint32_t id)
+static unsigned worker_request_flags(const struct world *, uint32_t)
 {
-    (void)world;
-    (void)id;
     return ASKS_STAYS | ASKS_TAKES;
 }
 

@@ -60,13 +60,13 @@ enum worker_parameter {
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE, COMMIT_BATCH };
 enum worker_reset { RESET_LATEST, RESET_EARLIEST };
 
-enum task_state { TASK_FREE, TASK_WAITING, TASK_RUNNING };
+enum task_state : uint16_t { TASK_FREE, TASK_WAITING, TASK_RUNNING };
 
 /* A message that the worker holds. Its id is its index + 1. */
 struct task {
     uint32_t prev, next;
     uint32_t write;
-    uint16_t state; /* enum task_state */
+    enum task_state state;
     uint16_t flags; /* enum amqp_flag */
     uint64_t key;
     uint64_t tag;
@@ -83,7 +83,7 @@ struct task {
     uint32_t next_buffered; /* The next waiting task of that consumer, or 0. */
 };
 
-enum worker_state {
+enum worker_state : uint32_t {
     WORKER_DOWN,
     WORKER_DISCONNECTED,
     WORKER_CONNECTING,
@@ -101,7 +101,7 @@ struct worker {
     uint64_t assigned_ns; /* When its group last assigned it partitions. */
     /* The time from another member's stop to the assignment, or 0 if none has stopped. */
     uint64_t takeover_ns;
-    uint32_t state; /* enum worker_state */
+    enum worker_state state;
     uint32_t busy;
     struct connector connector;
     struct discovery discovery;

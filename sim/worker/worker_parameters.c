@@ -150,9 +150,9 @@ const struct parameter worker_parameters[] = {
     KEEPALIVE_TIMING_ROWS(WORKER_KEEPALIVE),
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
-_Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
-                   WORKER_PARAMETERS + RESTART_PARAMETERS,
-               "a row for each parameter");
+static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
+                  WORKER_PARAMETERS + RESTART_PARAMETERS,
+              "a row for each parameter");
 
 /* With RabbitMQ, the lag includes the messages that the worker has prefetched but not started. */
 static bool read_lag(struct world *world, uint32_t id, struct value *value)

@@ -1,7 +1,5 @@
 """Runs the program on a pseudo-terminal, for the benchmarks that measure wall time."""
 
-from __future__ import annotations
-
 import os
 import pathlib
 import pty

@@ -24,16 +24,14 @@ static bool include_self(struct nginx_conf *conf, const char *pattern)
     return true;
 }
 
-static bool has_host(void *user, const char *name)
+static bool has_host(void *, const char *name)
 {
-    (void)user;
     return name[0] == 'a';
 }
 
-static void require_message(void *user, const struct nginx_problem *problem)
+static void require_message(void *, const struct nginx_problem *problem)
 {
     char message[512];
-    (void)user;
     nginx_problem_format(&TEXT(message), problem);
     if (!problem->message[0])
         abort();

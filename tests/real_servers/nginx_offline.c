@@ -4,34 +4,25 @@
 #include <netdb.h>
 #include <sys/socket.h>
 
-int bind(int fd, const struct sockaddr *addr, socklen_t len)
+int bind(int, const struct sockaddr *, socklen_t)
 {
-    (void)fd;
-    (void)addr;
-    (void)len;
     return 0;
 }
 
-int listen(int fd, int n)
+int listen(int, int)
 {
-    (void)fd;
-    (void)n;
     return 0;
 }
 
-int getaddrinfo(const char *name, const char *service, const struct addrinfo *req,
-                struct addrinfo **pai)
+int getaddrinfo(const char *name, const char *, const struct addrinfo *, struct addrinfo **pai)
 {
     static struct sockaddr_in address = {.sin_family = AF_INET};
     static struct addrinfo result = {
         .ai_family = AF_INET, .ai_addrlen = sizeof address, .ai_addr = (struct sockaddr *)&address};
-    (void)service;
-    (void)req;
     *pai = &result;
     return inet_aton(name, &address.sin_addr) ? 0 : EAI_NONAME;
 }
 
-void freeaddrinfo(struct addrinfo *ai)
+void freeaddrinfo(struct addrinfo *)
 {
-    (void)ai;
 }

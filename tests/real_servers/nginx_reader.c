@@ -26,10 +26,8 @@ static bool add_file(struct nginx_conf *conf, const char *path)
     return true;
 }
 
-static bool has_no_host(void *user, const char *name)
+static bool has_no_host(void *, const char *)
 {
-    (void)user;
-    (void)name;
     return false;
 }
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Changes the chat's blocks, and checks that each drift from examples/chat is found, and that --update repairs it."""
 import sys
 import unittest

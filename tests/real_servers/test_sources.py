@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Tests tests/real_servers/sources on a small project, with one fault at a time."""
 import sys
 import tempfile

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Verifies that tests/real_servers/tradeoffs notices a mismatch, and reads scripts and downtimes correctly. It starts no server."""
 import sys
 import unittest

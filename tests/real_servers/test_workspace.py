@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Verifies that a pause has taken effect when Process.pause returns. It starts no server."""
 import subprocess
 import sys

@@ -41,9 +41,8 @@ static void kill_window(struct vt *vt)
     vt_stop(vt);
 }
 
-static void each_window_keeps_its_system_after_a_kill(void **state)
+static void each_window_keeps_its_system_after_a_kill(void **)
 {
-    (void)state;
     struct vt *first = add_host(), *second = add_host();
     command(second, "machine spare-10");
     vt_wait_for(second, "hosts: $72");
@@ -60,11 +59,10 @@ static void each_window_keeps_its_system_after_a_kill(void **state)
     assert_int_equal(unlink(path_of("outage/worlds/unsaved-2.lab")), 0);
 }
 
-static void saving_undoing_and_discarding_remove_the_file(void **state)
+static void saving_undoing_and_discarding_remove_the_file(void **)
 {
     static const char *const cases[][2] = {
         {":save mine\r", "Saved as mine"}, {"u", "hosts: $24"}, {"qjj\r", "s Sandbox"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct vt *vt = add_host();
         assert_int_equal(access(path_of("outage/worlds/unsaved.lab"), F_OK), 0);
@@ -76,9 +74,8 @@ static void saving_undoing_and_discarding_remove_the_file(void **state)
     assert_int_equal(unlink(path_of("outage/worlds/mine.lab")), 0);
 }
 
-static void a_failed_write_is_reported(void **state)
+static void a_failed_write_is_reported(void **)
 {
-    (void)state;
     assert_int_equal(rmdir(path_of("outage/worlds")), 0);
     assert_int_equal(fclose(fopen(path_of("outage/worlds"), "w")), 0);
     struct vt *vt = open_window("one-redis");
@@ -88,15 +85,13 @@ static void a_failed_write_is_reported(void **state)
     assert_int_equal(unlink(path_of("outage/worlds")), 0);
 }
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-    (void)state;
     return !mkdtemp(folder);
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
-    (void)state;
     rmdir(path_of("outage"));
     return rmdir(folder);
 }

@@ -1,10 +1,9 @@
 /* Explore on a terminal: golden screens at its three sizes, with keys, a click and a resize. */
 #include "tests/term/screen_fixture.h"
 
-static void the_first_tour_looks_the_same_at_each_size(void **state)
+static void the_first_tour_looks_the_same_at_each_size(void **)
 {
     struct vt *vt = lab_open("en", "plug", &(struct vt_options){.rows = 40, .columns = 120});
-    (void)state;
     vt_wait_for(vt, "Cut the power");
     vt_send(vt, "\r");
     vt_wait_for(vt, "Replay with RDB");
@@ -23,11 +22,10 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     quit_by(vt, "qq");
 }
 
-static void a_click_replays_the_waterfall_with_keep_alive(void **state)
+static void a_click_replays_the_waterfall_with_keep_alive(void **)
 {
     struct vt *vt =
         lab_open("ko", "#explore=keep-alive", &(struct vt_options){.rows = 40, .columns = 120});
-    (void)state;
     vt_wait_for(vt, "300 ms 걸립니다"); /* The replay is compared with this finished run. */
     vt_click_on(vt, "○ 기본값");
     vt_wait_for(vt, "첫 요청만 핸드셰이크를");

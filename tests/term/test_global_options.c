@@ -110,9 +110,8 @@ static void try_options(const struct global_option *before, const struct screen_
     vt_stop(vt);
 }
 
-static void each_option_works_in_both_positions(void **state)
+static void each_option_works_in_both_positions(void **)
 {
-    (void)state;
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t bytes = sizeof address;
     const int listener = socket(AF_INET, SOCK_STREAM, 0);
@@ -131,16 +130,14 @@ static void each_option_works_in_both_positions(void **state)
     close(listener);
 }
 
-static void an_option_keeps_its_abbreviations(void **state)
+static void an_option_keeps_its_abbreviations(void **)
 {
-    (void)state;
     try_options(&no_option, &commands[2], &(struct global_option){{"--as"}, ASCII});
     try_options(&no_option, &commands[3], &(struct global_option){{"--p"}, PLAIN});
 }
 
-static void the_table_has_every_subcommand_that_opens_a_screen(void **state)
+static void the_table_has_every_subcommand_that_opens_a_screen(void **)
 {
-    (void)state;
     static const char *const names[] = {
 #define SCREEN_COMMAND(function, name, arguments, en, ko) name,
 #include "lab/cli/manual.def"

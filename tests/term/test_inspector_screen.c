@@ -1,9 +1,8 @@
 /* Tests the inspector screen on a terminal. */
 #include "tests/term/screen_fixture.h"
 
-static void a_dropped_syn_is_retransmitted(void **state)
+static void a_dropped_syn_is_retransmitted(void **)
 {
-    (void)state;
     struct vt *vt = lab_open_at("en", TERM_WORLD("keep-alive"), "? help", ":run 30s\r", "30.0 s",
                                 &(struct vt_options){.rows = 40, .columns = 120});
     vt_send(vt, "i]]A");
@@ -15,9 +14,8 @@ static void a_dropped_syn_is_retransmitted(void **state)
     vt_stop(vt);
 }
 
-static void a_queue_is_drawn_in_ascii(void **state)
+static void a_queue_is_drawn_in_ascii(void **)
 {
-    (void)state;
     struct vt *vt = lab_open_at("ko", TERM_WORLD("queue"), "도움말", ":run 20.6s\r", "20.6초",
                                 &(struct vt_options){.answers = VT_ANSWERS_WIDE});
     vt_send(vt, "\t\ti]");

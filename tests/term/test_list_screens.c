@@ -10,9 +10,8 @@ static struct vt *start(const char *language, int columns, int rows)
     return vt;
 }
 
-static void a_large_terminal_in_english(void **state)
+static void a_large_terminal_in_english(void **)
 {
-    (void)state;
     struct vt *vt = start("en", 120, 40);
     vt_send(vt, "\t");
     vt_wait_for(vt, "Chapters of");
@@ -26,9 +25,8 @@ static void a_large_terminal_in_english(void **state)
     quit_by(vt, "qq");
 }
 
-static void a_small_terminal_in_korean(void **state)
+static void a_small_terminal_in_korean(void **)
 {
-    (void)state;
     struct vt *vt = start("ko", 80, 24);
     vt_send(vt, "\t");
     vt_wait_for(vt, "주제별");

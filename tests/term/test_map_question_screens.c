@@ -3,9 +3,8 @@
 
 #define MAP_LESSON OUTAGE_SOURCE_DIR "/tests/unit/fixtures/views_data/lessons/12-spof"
 
-static void marks_are_compared_with_the_result(void **state)
+static void marks_are_compared_with_the_result(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("ko", MAP_LESSON, NULL);
     vt_send(vt, "13\r\r");
     vt_wait_for(vt, "해설 보기");
@@ -16,9 +15,8 @@ static void marks_are_compared_with_the_result(void **state)
     quit_by(vt, "qq");
 }
 
-static void a_component_can_be_marked(void **state)
+static void a_component_can_be_marked(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("en", MAP_LESSON, NULL);
     vt_wait_for(vt, "[ ] lb");
     vt_click_on(vt, "lb ─"); /* in the diagram */

@@ -16,9 +16,8 @@ static struct vt *open_with_faults(const char *language, const struct vt_options
     return vt;
 }
 
-static void faults_are_visible_in_ascii_on_the_smallest_screen(void **state)
+static void faults_are_visible_in_ascii_on_the_smallest_screen(void **)
 {
-    (void)state;
     struct vt *vt =
         open_with_faults("ko", &(struct vt_options){.rows = 23, .answers = VT_ANSWERS_WIDE});
     vt_wait_for(vt, "chat-2 프로세스가 다운됐습니다.");
@@ -26,9 +25,8 @@ static void faults_are_visible_in_ascii_on_the_smallest_screen(void **state)
     quit_by(vt, "qq");
 }
 
-static void a_large_screen_has_a_box_for_each_component(void **state)
+static void a_large_screen_has_a_box_for_each_component(void **)
 {
-    (void)state;
     struct vt *vt = open_with_faults("en", &(struct vt_options){.rows = 60, .columns = 200});
     vt_wait_for(vt, "DOWN ─╮");
     vt_wait_for(vt, "╭─ mail-2");

@@ -13,9 +13,8 @@ static void interrupt_lab(struct vt *vt)
     assert_int_equal(vt_stop(vt), 130);
 }
 
-static void at_home_the_wheel_selects_and_one_click_opens(void **state)
+static void at_home_the_wheel_selects_and_one_click_opens(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("en", NULL, NULL);
     vt_wait_for(vt, "In this topic");
     vt_wheel(vt, 2);
@@ -35,9 +34,8 @@ static void at_home_the_wheel_selects_and_one_click_opens(void **state)
     assert_int_equal(vt_stop(vt), 0);
 }
 
-static void no_click_types_into_the_prompt(void **state)
+static void no_click_types_into_the_prompt(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("en", LESSON("01-plug"), NULL);
     vt_send(vt, "]:ab");
     vt_wait_for(vt, ": ab");
@@ -47,9 +45,8 @@ static void no_click_types_into_the_prompt(void **state)
     interrupt_lab(vt);
 }
 
-static void components_and_faults_can_be_clicked(void **state)
+static void components_and_faults_can_be_clicked(void **)
 {
-    (void)state;
     struct vt *vt = lab_open_paused("en", "one-redis", NULL);
     vt_click_on(vt, "orders ─");
     vt_click_on(vt, "cache ─");
@@ -60,9 +57,8 @@ static void components_and_faults_can_be_clicked(void **state)
     interrupt_lab(vt);
 }
 
-static void the_buttons_lead_through_a_lesson(void **state)
+static void the_buttons_lead_through_a_lesson(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("en", NULL, NULL);
     vt_click_on(vt, "Enter  Cut the power");
     vt_click_on(vt, "Enter  Replay with RDB");
@@ -88,9 +84,8 @@ static void the_buttons_lead_through_a_lesson(void **state)
     interrupt_lab(vt);
 }
 
-static void a_choice_can_be_clicked(void **state)
+static void a_choice_can_be_clicked(void **)
 {
-    (void)state;
     struct vt *vt = lab_open("en", LESSON("06-slots"), NULL);
     vt_send(vt, "]");
     vt_wait_for(vt, "Enter  Choose");
@@ -111,16 +106,14 @@ static void click_row(const char *keys, const char *row, const char *expected)
     interrupt_lab(vt);
 }
 
-static void list_rows_can_be_clicked(void **state)
+static void list_rows_can_be_clicked(void **)
 {
-    (void)state;
     click_row("s", "One web server", "Latency p99");
     click_row("c1", "Posts fail", "Acknowledge");
 }
 
-static void the_clock_follows_a_drag_before_its_release(void **state)
+static void the_clock_follows_a_drag_before_its_release(void **)
 {
-    (void)state;
     struct vt *vt = lab_open_paused("en", "one-redis", NULL);
     vt_send(vt, ":run 10s\r");
     vt_wait_for(vt, "■ 10.0");
@@ -136,9 +129,8 @@ static void the_clock_follows_a_drag_before_its_release(void **state)
     interrupt_lab(vt);
 }
 
-static void mouse_reporting_can_be_disabled(void **state)
+static void mouse_reporting_can_be_disabled(void **)
 {
-    (void)state;
     const char *arguments[] = {"--lang", "en", "--no-mouse", NULL};
     struct vt *vt = vt_start(OUTAGE_PROGRAM, &(struct vt_options){.arguments = arguments});
     vt_click_on(vt, "q quit");

@@ -18,9 +18,8 @@ static void assert_background(struct vt *vt, int color)
     vt_wait_for_background(vt, 22, 79, color);
 }
 
-static void the_option_wins_and_the_prompt_switches(void **state)
+static void the_option_wins_and_the_prompt_switches(void **)
 {
-    (void)state;
     struct vt *vt = start("--theme=dark", "COLORFGBG=0;15");
     assert_background(vt, DARK_BASE);
     vt_send(vt, ":theme");
@@ -30,9 +29,8 @@ static void the_option_wins_and_the_prompt_switches(void **state)
     quit_by(vt, "q");
 }
 
-static void the_reported_background_wins_over_colorfgbg(void **state)
+static void the_reported_background_wins_over_colorfgbg(void **)
 {
-    (void)state;
     const char *arguments[] = {"--lang=en", NULL};
     const char *environment[] = {"COLORFGBG=15;0", "OUTAGE_PROBE_MS=600000", NULL};
     struct vt *vt = vt_start(
@@ -43,9 +41,8 @@ static void the_reported_background_wins_over_colorfgbg(void **state)
 }
 
 /* As keys, this report would open the prompt, the meeting, the search and the design briefs. */
-static void a_late_report_presses_no_key(void **state)
+static void a_late_report_presses_no_key(void **)
 {
-    (void)state;
     struct vt *vt = start(NULL, NULL);
     assert_background(vt, DARK_BASE);
     vt_send(vt, "\033]11;rgb:dddd/cccc/dddd\aL");

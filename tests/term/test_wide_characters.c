@@ -27,9 +27,8 @@ static void assert_symbols(const char *locale, enum vt_answers answers, const ch
     quit_by(vt, "q");
 }
 
-static void symbols_follow_the_width_that_the_terminal_reports(void **state)
+static void symbols_follow_the_width_that_the_terminal_reports(void **)
 {
-    (void)state;
     assert_symbols("C.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
     assert_symbols("C.UTF-8", VT_ANSWERS_WIDE, NULL, "-");
     assert_symbols("C.UTF-8", VT_SILENT, NULL, "─");
@@ -49,9 +48,8 @@ static void assert_bar(const char *wide, const char *bar, const char *corner)
     quit_by(vt, "q");
 }
 
-static void each_wide_symbol_is_replaced_individually(void **state)
+static void each_wide_symbol_is_replaced_individually(void **)
 {
-    (void)state;
     assert_bar("▒●▇", "███████████████░░░░░░░░░xxxxxx", "┌");
     assert_bar("▒░", "███████████████:::::::::xxxxxx", "┌");
     assert_bar("┴", "###############:::::::::xxxxxx", "+");
@@ -61,9 +59,8 @@ static void each_wide_symbol_is_replaced_individually(void **state)
 }
 
 /* In lesson 1, at-risk, lost and empty dots must remain distinguishable. */
-static void the_live_screen_is_readable_in_ascii(void **state)
+static void the_live_screen_is_readable_in_ascii(void **)
 {
-    (void)state;
     struct vt *vt = lab_open(
         "en", PLUG, &(struct vt_options){.rows = 40, .columns = 120, .answers = VT_ANSWERS_WIDE});
     vt_send(vt, "]42000\r\r");

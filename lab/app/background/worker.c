@@ -71,9 +71,8 @@ void trial_worker_take_sample(struct trial_worker *worker)
         worker->on_sample(worker->owner);
 }
 
-static void take_periodic_sample(void *worker, struct session *session)
+static void take_periodic_sample(void *worker, struct session *)
 {
-    (void)session;
     trial_worker_take_sample(worker);
 }
 
@@ -88,10 +87,9 @@ static void forward_trace_record(void *user, int variant, struct world *world,
         worker->on_record(worker->owner, record);
 }
 
-static void on_command_skipped(void *user, const struct command *command, const struct error *error)
+static void on_command_skipped(void *user, const struct command *, const struct error *error)
 {
     struct trial_worker *worker = user;
-    (void)command;
     worker->skip_error = *error;
 }
 

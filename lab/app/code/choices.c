@@ -146,7 +146,7 @@ static void offer_early_check(struct offer *offer)
         route_print_line(&TEXT(locked_read), subject->world, &offer->draft, subject->line);
         code_append_edit(&to, subject, CODE_REPLACING, locked_read);
     }
-    offer->line->step.flags &= (uint16_t) ~(ROW_LOCK_FLAGS | STEP_REFRESH);
+    offer->line->step.flags &= (uint16_t)~(ROW_LOCK_FLAGS | STEP_REFRESH);
     text_printf(&to, "edit %s add \"", code_route_name(subject));
     route_print_line(&to, subject->world, &offer->draft, subject->line);
     text_add(&to, "; ");

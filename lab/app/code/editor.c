@@ -300,9 +300,7 @@ static bool has_other_routes(const struct model *model)
 
 #define ARROWS(en, ko)                                                                             \
     {"Down", ON_LINE, {en, ko}, .step = code_editor_step, .by = 1, .second = 'j', .shown = "↑↓"},  \
-    {                                                                                              \
-        "Up", UNLISTED, .step = code_editor_step, .by = -1, .second = 'k'                          \
-    }
+        {"Up", UNLISTED, .step = code_editor_step, .by = -1, .second = 'k'}
 
 const struct action code_browsing_keys[] = {
     ARROWS("select", "선택"),

@@ -162,9 +162,7 @@ bool diagram_has_selection(const struct model *model)
 }
 
 #define FAULT_KEY(label, which, en, ko)                                                            \
-    {                                                                                              \
-        label, IN_HELP, {en, ko}, .step = fault_key_press, .by = (which)                           \
-    }
+    {label, IN_HELP, {en, ko}, .step = fault_key_press, .by = (which)}
 
 static const struct action ungrouped_fault_keys[] = {
     FAULT_KEY("p", FAULT_KEY_POWER, "power cut", "전원 차단"),

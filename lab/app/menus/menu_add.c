@@ -210,12 +210,10 @@ static void plan_mitigation(struct model *model, struct menu *menu, const struct
     text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
 }
 
-static void plan_nothing(struct model *model, struct menu *menu, const struct menu_row *row)
+static void plan_nothing(struct model *, struct menu *menu, const struct menu_row *)
 {
     static const char *const refusal[LANGUAGES] = {"Nothing on this tab applies to this design.",
                                                    "이 탭에는 현재 설계에 적용할 항목이 없습니다."};
-    (void)model;
-    (void)row;
     menu->plan.refusal = refusal;
 }
 

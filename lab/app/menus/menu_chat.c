@@ -112,10 +112,8 @@ static void menu_plan_chat_change(struct model *model, struct menu *menu,
         text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
 }
 
-static bool menu_remember_chat_change(struct model *model, struct menu *menu,
-                                      const struct menu_row *row)
+static bool menu_remember_chat_change(struct model *, struct menu *menu, const struct menu_row *row)
 {
-    (void)model;
     menu->chat_change = row->value;
     return false;
 }

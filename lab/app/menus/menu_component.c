@@ -80,10 +80,8 @@ void menu_open_component(struct model *model)
 
 /* --- The list of components ------------------------------------------------------------------- */
 
-static bool choose_listed_component(struct model *model, struct menu *menu,
-                                    const struct menu_row *row)
+static bool choose_listed_component(struct model *model, struct menu *, const struct menu_row *row)
 {
-    (void)menu;
     const struct part *component = look_part(&model->look, row->component);
     if (component) {
         diagram_select(model, component);

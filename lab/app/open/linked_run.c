@@ -43,10 +43,9 @@ static void show_message_with_time(struct model *model, const char *en, const ch
     model->redraw = true;
 }
 
-static bool follow_step(struct model *model, void *state)
+static bool follow_step(struct model *model, void *)
 {
     uint64_t end_ns = session_shared_end(model->session);
-    (void)state;
     if (model->drive.since_look_ns >= SECOND_NS / DRAWS_PER_SECOND)
         model_look(model);
     show_message_with_time(model, "Replaying the shared run up to {0}...",
@@ -59,11 +58,10 @@ static bool has_failed(const struct session *session)
     return session_state(session) == SESSION_FAILED || session_state(session) == SESSION_OVER;
 }
 
-static void follow_end(struct model *model, void *state, enum task_outcome outcome)
+static void follow_end(struct model *model, void *, enum task_outcome outcome)
 {
     struct session *session = model->session;
     struct text error_text = TEXT(model->message);
-    (void)state;
     if (outcome == TASK_DROPPED)
         return;
     if (outcome == TASK_DONE && !has_failed(session))

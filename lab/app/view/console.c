@@ -139,10 +139,9 @@ struct console_completion {
     unsigned count;
 };
 
-static void merge_completion_candidate(void *user, const char *word, const char *help)
+static void merge_completion_candidate(void *user, const char *word, const char *)
 {
     struct console_completion *completion = user;
-    (void)help;
     size_t common_length = 0;
     if (!completion->count++)
         text_printf(&TEXT(completion->word), "%s", word);

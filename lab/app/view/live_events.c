@@ -8,10 +8,10 @@
 
 #include "lab/app/clock/drive.h"
 
-#define QUIET_NS          (5 * SECOND_NS) /* Failures that are closer together count as one period. */
-#define STARTUP_NS        (SECOND_NS / 2)
-#define BUSY_PERCENT      80
-#define BUSY_SAMPLES      6
+#define QUIET_NS     (5 * SECOND_NS) /* Failures that are closer together count as one period. */
+#define STARTUP_NS   (SECOND_NS / 2)
+#define BUSY_PERCENT 80
+#define BUSY_SAMPLES 6
 #define RECOVERED_PERCENT 70
 
 /* The editor reconfigures a component by removing it and starting it again in the same instant. */

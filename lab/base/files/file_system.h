@@ -3,7 +3,6 @@
 #ifndef LAB_BASE_FILES_FILE_SYSTEM_H
 #define LAB_BASE_FILES_FILE_SYSTEM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -16,8 +16,7 @@ void *array_grow(void *array, uint32_t count, uint32_t *capacity, size_t item_by
 void *array_extend(void *array, uint32_t count, size_t item_bytes);
 /* Appends a zeroed item with array_extend, and returns its address. */
 #define ARRAY_PUSH(array, count)                                                                   \
-    ((array) =                                                                                     \
-         (__typeof__(array))array_extend((void *)(array), count, sizeof(__typeof__(*(array)))),    \
+    ((array) = (typeof(array))array_extend((void *)(array), count, sizeof(typeof(*(array)))),      \
      &(array)[(count)++])
 
 /* Makes room for `bytes` more in a text on the heap, which may start as {0}. */

@@ -98,7 +98,7 @@ static struct cached_file {
     time_t changed_at;
     size_t bytes;
     char text[];
-} * cached_files;
+} *cached_files;
 static pthread_mutex_t cache_mutex = PTHREAD_MUTEX_INITIALIZER;
 
 static const struct cached_file *cache_find(const struct stat *status)
@@ -155,9 +155,8 @@ char *input_file_read(const char *path, size_t (*max_bytes)(const char *beginnin
     return text;
 }
 
-static size_t content_max_bytes(const char *beginning)
+static size_t content_max_bytes(const char *)
 {
-    (void)beginning;
     return (size_t)32 << 20;
 }
 

@@ -44,8 +44,7 @@ void memory_prefer_large_pages(void *from, uint64_t bytes)
 #endif
 }
 
-bool memory_has_room_for(uint64_t bytes)
+bool memory_has_room_for(uint64_t)
 {
-    (void)bytes;
     return true;
 }

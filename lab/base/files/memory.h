@@ -5,7 +5,6 @@
 #ifndef LAB_BASE_FILES_MEMORY_H
 #define LAB_BASE_FILES_MEMORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Returns the bytes of address space that can still be reserved (ulimit -v), or UINT64_MAX if

@@ -3,7 +3,6 @@
 #define LAB_BASE_FILES_THREAD_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 /* Calls pthread_create with an 8 MB stack on every system. Returns false if the thread did not
  * start. */

@@ -2,7 +2,6 @@
 #ifndef LAB_BASE_PASTE_CHAT_H
 #define LAB_BASE_PASTE_CHAT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef LAB_BASE_PASTE_QUANTITIES_H
 #define LAB_BASE_PASTE_QUANTITIES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct quantity {

@@ -11,7 +11,6 @@
 #ifndef LAB_BASE_PATHS_CONTENT_PATHS_H
 #define LAB_BASE_PATHS_CONTENT_PATHS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

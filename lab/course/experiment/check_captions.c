@@ -54,12 +54,8 @@ void captions_check_run(struct caption_check *check, const struct experiment_run
 
 /* --- The sweep -------------------------------------------------------------------------------- */
 
-static void ignore_redundant_command(void *user, const struct command *command,
-                                     const struct error *error)
+static void ignore_redundant_command(void *, const struct command *, const struct error *)
 {
-    (void)user;
-    (void)command;
-    (void)error;
 }
 
 static void run_state(struct caption_check *check, const struct experiment_plan *plan,

@@ -48,7 +48,7 @@ struct tour_check {
         struct experiment_plan plan;
         struct experiment_result result;
         struct tour_run *next;
-    } * runs;
+    } *runs;
 };
 
 struct agreed_cell {
@@ -128,13 +128,12 @@ static void compare_shown_figure(struct agreement_check *check,
         error_set(check->error, TOUR_DISAGREES, 0, shown, check->expected);
 }
 
-static bool compare_placeholder(void *user, const char *placeholder, struct text *to)
+static bool compare_placeholder(void *user, const char *placeholder, struct text *)
 {
     struct agreement_check *check = user;
     const struct experiment_measure measure = {.probe = check->probe,
                                                .blank_condition = EXPERIMENT_NONE,
                                                .is_approximate = placeholder[0] == '~'};
-    (void)to;
     if (strcmp(placeholder + measure.is_approximate, check->metric) == 0)
         compare_shown_figure(check, &measure);
     return true;

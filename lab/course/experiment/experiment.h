@@ -503,7 +503,7 @@ struct experiment {
     uint32_t string_count;
 };
 
-_Static_assert(EXPERIMENT_ACTIONS <= RACE_MOVES, "each action can be a move");
+static_assert(EXPERIMENT_ACTIONS <= RACE_MOVES, "each action can be a move");
 
 /* A stepper shows two requests line by line, instead of a picture. */
 static inline bool experiment_is_stepper(const struct experiment *experiment)

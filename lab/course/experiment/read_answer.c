@@ -163,11 +163,10 @@ struct placeholder_check {
     bool is_valid;
 };
 
-static bool check_cell_placeholder(void *user, const char *placeholder, struct text *to)
+static bool check_cell_placeholder(void *user, const char *placeholder, struct text *)
 {
     struct placeholder_check *check = user;
     struct tradeoffs_cell cell = {0};
-    (void)to;
     if (check->is_valid)
         check->is_valid =
             parse_cell_or_fail(check->loader, placeholder, &cell, &(enum tradeoffs_fact){0});

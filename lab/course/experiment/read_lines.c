@@ -13,7 +13,7 @@
 #include "lab/session/session.h"
 
 #define SCREEN_KEYS         "jkqrsuy" /* The other keys of the screen are not lowercase letters. */
-#define UNSUPPORTED_COLUMNS 36       /* The reason must fit beside a row's label. */
+#define UNSUPPORTED_COLUMNS 36        /* The reason must fit beside a row's label. */
 
 /* --- Commands --------------------------------------------------------------------------------- */
 

@@ -264,7 +264,7 @@ static bool read_tour_response_line(struct experiment_loader *loader)
         if (tour->responses[i]->plan.values[tab] == response->plan.values[tab])
             return loader_fail_with_error(loader, ERROR_LESSON_TWICE, value, NULL);
     tour->responses[tour->response_count++] = response;
-    _Static_assert(EXPERIMENT_RESPONSES <= TRADEOFFS_OPTIONS, "each response is an option");
+    static_assert(EXPERIMENT_RESPONSES <= TRADEOFFS_OPTIONS, "each response is an option");
     if (tour->decision_table) {
         tour->decision_table->options[index].plan = response->plan;
         tour->decision_table->option_count = tour->decision_table->option_total = index + 1;

@@ -97,11 +97,10 @@ static bool open_included_file(struct experiment_loader *loader, const char *nam
             loader_fail_with_error(loader, ERROR_TRADEOFFS_INCLUDE, name, NULL));
 }
 
-static bool read_tradeoffs_include(struct experiment_loader *loader, struct tradeoffs *table)
+static bool read_tradeoffs_include(struct experiment_loader *loader, struct tradeoffs *)
 {
     struct experiment_question *question = add_question(loader, true);
     const char *name;
-    (void)table;
     if (!question || !loader_read_word(loader, &name) ||
         (!loader->keeps_included && !open_included_file(loader, name, question)))
         return false;
@@ -122,9 +121,8 @@ static bool read_tradeoffs_definition(struct experiment_loader *loader, struct t
     return loader_read_hint(loader, &table->definition);
 }
 
-static bool read_tradeoffs_cumulative(struct experiment_loader *loader, struct tradeoffs *table)
+static bool read_tradeoffs_cumulative(struct experiment_loader *, struct tradeoffs *table)
 {
-    (void)loader;
     table->is_cumulative = true;
     return true;
 }

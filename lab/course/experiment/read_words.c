@@ -214,14 +214,13 @@ struct placeholder_check {
 };
 
 /* A placeholder is a control's name, a metric, or a metric in another row: `15s:cache.keys`. */
-static bool check_placeholder(void *user, const char *placeholder, struct text *to)
+static bool check_placeholder(void *user, const char *placeholder, struct text *)
 {
     struct placeholder_check *check = user;
     const struct experiment *experiment = check->loader->experiment;
     const bool is_approximate = placeholder[0] == '~' && !experiment_is_stepper(experiment);
     const char *colon = strchr(placeholder, ':');
     char row[NAME_BYTES] = "";
-    (void)to;
     if (check->failed || experiment_find_control(experiment, placeholder) != EXPERIMENT_NONE)
         return true;
     if (experiment_is_stepper(experiment) && word_listed(placeholder, "orders broken"))

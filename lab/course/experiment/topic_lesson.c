@@ -8,7 +8,7 @@
 #include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
 
-_Static_assert(EXPERIMENT_CHOICES <= LESSON_CHOICES, "every choice of a guess must fit");
+static_assert(EXPERIMENT_CHOICES <= LESSON_CHOICES, "every choice of a guess must fit");
 
 #define TOPIC_ID_BYTES sizeof(((struct lesson *)NULL)->id)
 

@@ -299,7 +299,7 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
     struct value value, other = {.number = ENDLESS_DOWNTIME_NS};
     char found_text[sizeof error->arguments[0]] = "";
     struct text found = TEXT(found_text);
-    condition.operator= claim->comparison;
+    condition.operator = claim->comparison;
     bool is_known =
         read_claimed_value(&columns[claim->left.column], claim->left_fact, left, &value, &found);
     if (claim->kind == TRADEOFFS_WITH_CELL) {

@@ -10,19 +10,19 @@
 #include "lab/course/experiment/run.h"
 
 /* A screen shows at most this many options and columns. */
-#define TRADEOFFS_LISTED_OPTIONS   5
-#define TRADEOFFS_LISTED_COLUMNS   5
-#define TRADEOFFS_OPTIONS          8
-#define TRADEOFFS_COLUMNS          8
-#define TRADEOFFS_CELLS            (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
-#define TRADEOFFS_SENTENCES        12
-#define TRADEOFFS_RECOMMENDATIONS  12
-#define TRADEOFFS_NOTES            16 /* The maximum per column. */
-#define TRADEOFFS_CLAIMS           48
-#define TRADEOFFS_CAVEATS          8
-#define TRADEOFFS_CAUTIONS         4
-#define TRADEOFFS_HIGHLIGHTS       3 /* The maximum per option. */
-#define TRADEOFFS_LIMIT_TEXTS      20
+#define TRADEOFFS_LISTED_OPTIONS  5
+#define TRADEOFFS_LISTED_COLUMNS  5
+#define TRADEOFFS_OPTIONS         8
+#define TRADEOFFS_COLUMNS         8
+#define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
+#define TRADEOFFS_SENTENCES       12
+#define TRADEOFFS_RECOMMENDATIONS 12
+#define TRADEOFFS_NOTES           16 /* The maximum per column. */
+#define TRADEOFFS_CLAIMS          48
+#define TRADEOFFS_CAVEATS         8
+#define TRADEOFFS_CAUTIONS        4
+#define TRADEOFFS_HIGHLIGHTS      3 /* The maximum per option. */
+#define TRADEOFFS_LIMIT_TEXTS     20
 
 /* A block's argument can have this placeholder, whose value a search finds. */
 #define TRADEOFFS_CONNECTION_CAP "{connection-cap}"

@@ -7,7 +7,6 @@
 #ifndef LAB_COURSE_FAQ_FAQ_H
 #define LAB_COURSE_FAQ_FAQ_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/engine/language.h"

@@ -6,7 +6,7 @@
 #include "lab/app/open/save_warning.h"
 #include "lab/course/path/path.h"
 
-_Static_assert(DRILLS_MAX <= PATH_KIND_STEPS, "each drill can be a step");
+static_assert(DRILLS_MAX <= PATH_KIND_STEPS, "each drill can be a step");
 
 static const struct state_type home_drills_type = {sizeof(struct home_drills)};
 

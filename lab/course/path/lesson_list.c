@@ -13,9 +13,8 @@ enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 13 };
 enum { MAX_ITEMS = HOME_ROWS + 1 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
-static const char *other_view_label(const struct model *model, uint32_t max_scroll)
+static const char *other_view_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     bool large = model->columns >= CANVAS_LARGE_COLUMNS;
     if (home_of(model)->by_chapter)
         return tr(model->language, large ? "by topic" : "topics", "주제별");

@@ -64,11 +64,9 @@ static struct path_step_info describe_answer_step(const struct model *model, uin
         .is_done = path_has_seen(model, PATH_ANSWER, item->experiment_index, item->question)};
 }
 
-static struct path_step_info describe_on_call_step(const struct model *model, uint32_t index,
+static struct path_step_info describe_on_call_step(const struct model *, uint32_t,
                                                    enum language language)
 {
-    (void)model;
-    (void)index;
     return (struct path_step_info){
         .title = tr(language, "Get paged, and find the cause", "온콜 알림을 받고 원인 찾기")};
 }

@@ -6,8 +6,8 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/topics.h"
 
-_Static_assert(EXPERIMENTS_BUILT_IN_MAX <= PATH_KIND_STEPS, "each experiment can have a story");
-_Static_assert(TOPICS_MAX_ITEMS <= PATH_KIND_STEPS, "a checked list of topics fits");
+static_assert(EXPERIMENTS_BUILT_IN_MAX <= PATH_KIND_STEPS, "each experiment can have a story");
+static_assert(TOPICS_MAX_ITEMS <= PATH_KIND_STEPS, "a checked list of topics fits");
 
 static const struct state_type path_items_type = {sizeof(struct path_items)};
 

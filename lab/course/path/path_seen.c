@@ -8,8 +8,8 @@
 #include "lab/course/path/path_items.h"
 
 /* Results are stored by name, so they survive a change of a file's order. */
-static const char *const seen_topics[PATH_KINDS] = {
-    [PATH_TOUR] = "seen-tour", [PATH_ANSWER] = "seen-answer"};
+static const char *const seen_topics[PATH_KINDS] = {[PATH_TOUR] = "seen-tour",
+                                                    [PATH_ANSWER] = "seen-answer"};
 
 struct seen_set {
     uint32_t items;

@@ -380,9 +380,8 @@ static bool guard_typed_command(struct model *model, const char *line)
     return !design->was_changed;
 }
 
-static bool consume_typed_command(struct model *model, const char *line)
+static bool consume_typed_command(struct model *model, const char *)
 {
-    (void)line;
     bool changed = design_of(model)->was_changed;
     design_of(model)->was_changed = false;
     return changed;

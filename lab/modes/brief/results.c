@@ -3,9 +3,9 @@
 #include "lab/app/view/live.h"
 #include "lab/modes/brief/state.h"
 
-#define RESULTS_WIDE_COLUMNS     104 /* From this width on, the tests are listed beside the goals. */
-#define RESULTS_MAX_COLUMNS      132
-#define RESULTS_GOAL_COLUMNS     88 /* The width of the goals without that list. */
+#define RESULTS_WIDE_COLUMNS 104 /* From this width on, the tests are listed beside the goals. */
+#define RESULTS_MAX_COLUMNS  132
+#define RESULTS_GOAL_COLUMNS 88 /* The width of the goals without that list. */
 #define RESULTS_MIN_LIST_COLUMNS 26
 #define RESULTS_MAX_LIST_ROWS    8
 #define RESULTS_FAILED_COLUMNS   60

@@ -95,9 +95,8 @@ void design_step(struct model *model, int by)
         scroll_step(model, by);
 }
 
-static const char *design_name_play_key(const struct model *model, uint32_t scroll_most)
+static const char *design_name_play_key(const struct model *model, uint32_t)
 {
-    (void)scroll_most;
     if (drive_moving(&model->drive))
         return tr(model->language, "pause", "일시 정지");
     return NULL;

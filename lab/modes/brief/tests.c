@@ -114,7 +114,7 @@ unsigned tests_list_menu(const struct model *model, struct action rows[MENU_ROWS
     static const char *const digits[TESTS_MENU_ROWS] = {"1", "2", "3", "4", "5",
                                                         "6", "7", "8", "9"};
     static const struct state_type type = {sizeof(char[TESTS_MENU_ROWS][2 * BRIEF_LABEL_BYTES])};
-    char(*labels)[2 * BRIEF_LABEL_BYTES] = model_state(model, &type);
+    char (*labels)[2 * BRIEF_LABEL_BYTES] = model_state(model, &type);
     const struct design *design = design_of(model);
     const struct test_list list = tests_collect(design);
     const int count = ui_min(list.count, TESTS_MENU_ROWS);

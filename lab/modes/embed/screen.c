@@ -100,9 +100,8 @@ static void press_quit(struct model *model)
     model->quit = true;
 }
 
-static bool is_in_terminal(const struct model *model)
+static bool is_in_terminal(const struct model *)
 {
-    (void)model;
     return !host_is_page();
 }
 
@@ -111,9 +110,8 @@ static unsigned recording_mask(const struct model *model)
     return model->guide ? screen_named(model, "watch")->records(model) : 0;
 }
 
-static bool shows_comparison(const struct model *model)
+static bool shows_comparison(const struct model *)
 {
-    (void)model;
     return true;
 }
 

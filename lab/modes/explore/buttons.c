@@ -132,7 +132,7 @@ static struct ui_button make_action_button(const struct model *model, int action
     static const struct state_type type = {
         sizeof(char[EXPERIMENT_REPAIR_OF + EXPERIMENT_ACTIONS][EXPLORE_LABEL_BYTES])};
     const struct explore *explore = explore_get_state(model);
-    char(*labels)[EXPLORE_LABEL_BYTES] = model_state(model, &type);
+    char (*labels)[EXPLORE_LABEL_BYTES] = model_state(model, &type);
     struct text label = TEXT_CLEARED(labels[action]);
     if (action >= EXPERIMENT_REPAIR_OF) {
         const int repaired = action - EXPERIMENT_REPAIR_OF;

@@ -115,9 +115,9 @@ static void write_step_flags(struct json *json, const struct route_step *step)
 static void write_route_step(struct json *json, const char *name, const struct world *world,
                              const struct route_definition *code, const struct route_step *step)
 {
-    static const char *const classes[] = {
-        [STEP_CLASS_LOCAL] = "local", [STEP_CLASS_SQL] = "sql",     [STEP_CLASS_REDIS] = "redis",
-        [STEP_CLASS_LOCK] = "lock",   [STEP_CLASS_QUEUE] = "queue", [STEP_CLASS_HTTP] = "http"};
+    static const char *const classes[] = {[STEP_CLASS_LOCAL] = "local", [STEP_CLASS_SQL] = "sql",
+                                          [STEP_CLASS_REDIS] = "redis", [STEP_CLASS_LOCK] = "lock",
+                                          [STEP_CLASS_QUEUE] = "queue", [STEP_CLASS_HTTP] = "http"};
     json_open(json, name, '{');
     json_string(json, "class", classes[step_class_of(step->type)]);
     json_string(json, "verb",

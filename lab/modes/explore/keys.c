@@ -283,10 +283,9 @@ void explore_leave_tour(struct model *model)
 
 /* --- The table of keys ------------------------------------------------------------------------ */
 
-static const char *get_pause_key_label(const struct model *model, uint32_t max_scroll)
+static const char *get_pause_key_label(const struct model *model, uint32_t)
 {
     const struct player *player = &explore_get_state(model)->player;
-    (void)max_scroll;
     if (player->is_playing)
         return tr(model->language, "pause", "일시 정지");
     if (player->clock_ns >= fixes_get_end_ns(explore_get_state(model)))
@@ -342,16 +341,15 @@ static bool can_run_clock(const struct model *model)
 }
 
 /* The help also shows the selected value as the real program spells it. */
-static const char *get_row_key_label(const struct model *model, uint32_t max_scroll)
+static const char *get_row_key_label(const struct model *model, uint32_t)
 {
     static const struct state_type type = {EXPLORE_TEXT_BYTES};
     const struct explore *explore = explore_get_state(model);
     const char *syntax = explore_get_config_syntax(explore);
-    (void)max_scroll;
     if (model->overlay != OVERLAY_HELP || !syntax)
         return NULL;
 
-    char(*label)[EXPLORE_TEXT_BYTES] = model_state(model, &type);
+    char (*label)[EXPLORE_TEXT_BYTES] = model_state(model, &type);
     text_printf(&TEXT_CLEARED(*label), "%s " UI_CODE("%s"),
                 tr(model->language, "compare; selected:", "비교, 선택한 값:"), syntax);
     return *label;

@@ -6,10 +6,10 @@
 #include "lab/app/background/worker.h"
 #include "lab/modes/explore/row_archive.h"
 
-_Static_assert(EXPLORE_REQUESTED_ROWS > 2 * EXPERIMENT_VALUES,
-               "A tour wants the rows of two settings.");
-_Static_assert(EXPLORE_CACHED_ROWS >= 2 * EXPLORE_REQUESTED_ROWS,
-               "A request must not evict a row that is wanted or running.");
+static_assert(EXPLORE_REQUESTED_ROWS > 2 * EXPERIMENT_VALUES,
+              "A tour wants the rows of two settings.");
+static_assert(EXPLORE_CACHED_ROWS >= 2 * EXPLORE_REQUESTED_ROWS,
+              "A request must not evict a row that is wanted or running.");
 
 struct row_worker {
     struct explore_row *row;
@@ -36,12 +36,11 @@ static bool has_queued_urgent_row(const struct explore_rows *rows)
 }
 
 /* The searches take turns, so that all verdicts come before any limit. */
-static bool start_next_queued_row(void *table, void *state, uint64_t index)
+static bool start_next_queued_row(void *table, void *state, uint64_t)
 {
     struct explore_rows *rows = table;
     struct explore_row *next = NULL;
     const bool is_urgent_only = has_queued_urgent_row(rows);
-    (void)index;
     for (int i = 0; i < rows->requested_count; i++) {
         struct explore_row *row = rows->requested[i];
         if (is_urgent_only && !row->is_urgent)

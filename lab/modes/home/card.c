@@ -103,10 +103,8 @@ static void add_teaser(struct text *to, const char *teaser)
     console_style_code(to->at); /* Front matter still has its `code` as Markdown. */
 }
 
-static bool note_placeholder(void *user, const char *placeholder, struct text *to)
+static bool note_placeholder(void *user, const char *, struct text *)
 {
-    (void)placeholder;
-    (void)to;
     *(bool *)user = true;
     return false;
 }

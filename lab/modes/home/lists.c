@@ -5,7 +5,7 @@
 #include "lab/modes/home/card.h"
 #include "lab/modes/home/other_rows.h"
 
-_Static_assert(PATH_TOPIC_STEPS <= TOPICS_MAX_ROWS, "a list holds the steps of any topic");
+static_assert(PATH_TOPIC_STEPS <= TOPICS_MAX_ROWS, "a list holds the steps of any topic");
 
 static void topics_list_add(struct topics_list *list, uint32_t cursor, bool is_selected)
 {

@@ -116,9 +116,8 @@ static void leave_topic(struct model *model)
         home->cursor = topic->takeaways;
 }
 
-static const char *steps_key_label(const struct model *model, uint32_t max_scroll)
+static const char *steps_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return takeaways_are_selected(model) ? tr(model->language, "go deeper", "더 알아보기") : NULL;
 }
 
@@ -294,10 +293,9 @@ static void click_home_item(struct model *model, int32_t item)
         click_row(model, item);
 }
 
-static const char *open_key_label(const struct model *model, uint32_t max_scroll)
+static const char *open_key_label(const struct model *model, uint32_t)
 {
     const uint32_t cursor = home_of(model)->cursor;
-    (void)max_scroll;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
     if (cursor == HOME_PATH || cursor == HOME_MEETING ||
@@ -318,9 +316,8 @@ static void toggle_pause(struct model *model)
     preview_of(model)->paused = !preview_of(model)->paused;
 }
 
-static const char *pause_key_label(const struct model *model, uint32_t max_scroll)
+static const char *pause_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return preview_of(model)->paused ? tr(model->language, "run the preview", "미리 보기 실행")
                                      : NULL;
 }

@@ -63,9 +63,8 @@ bool code_tab_is_open(const struct model *model)
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *component)
+                 const struct part *)
 {
-    (void)component;
     if (code_tab_is_open(frame->model))
         code_editor_live_draw(frame, canvas, area, inspector_can_change(frame->model));
 }

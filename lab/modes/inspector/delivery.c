@@ -149,13 +149,12 @@ static const char *earlier_text(struct frame_context *frame, const struct room *
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *component)
+                 const struct part *)
 {
     const struct room *room = room_of(frame->model);
     const char *room_text =
         PRINT("Room %u of %u.", "%u번 채팅방(전체 %u개).", room->number + 1, room->rooms);
     struct room_told explanations[ROOM_TOLD];
-    (void)component;
     if (!room->messages || !room->count) {
         draw_caption(
             canvas, &area,
@@ -198,15 +197,13 @@ const struct action delivery_keys[] = {
     {"->", UNLISTED, .call = rooms_message_after},
     {0}};
 
-static bool applies(const struct model *model, const struct part *component)
+static bool applies(const struct model *model, const struct part *)
 {
-    (void)component;
     return rooms_exist(model);
 }
 
-static void open(struct model *model, const struct part *component)
+static void open(struct model *model, const struct part *)
 {
-    (void)component;
     rooms_open(model);
 }
 

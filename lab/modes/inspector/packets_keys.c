@@ -159,16 +159,14 @@ const struct action packets_keys[] = {
     {"Tab", IF_ROOM, {"switch A/B", "A/B 전환"}, .call = switch_side, .here = twins_exist},
     {0}};
 
-static bool applies(const struct model *model, const struct part *component)
+static bool applies(const struct model *, const struct part *component)
 {
-    (void)model;
     return catalog[component->kind]->process || component->kind == KIND_MACHINE ||
            component->kind == KIND_LINK;
 }
 
-static void open(struct model *model, const struct part *component)
+static void open(struct model *model, const struct part *)
 {
-    (void)component;
     if (!ladders_open(model) || !has_packets(model))
         return;
     /* A request that has only just been sent shows little, so the previous one is opened. */

@@ -221,12 +221,11 @@ static void describe_row(struct frame_context *frame, const struct queue_state *
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *component)
+                 const struct part *)
 {
     struct queue_state queue;
     struct track track;
     int64_t values[HISTORY_SAMPLES];
-    (void)component;
     queue_read(frame->model, &queue);
     draw_caption(canvas, &area, headline(frame, &queue), detail(frame, &queue));
     struct ui_table table = {{SAY("NAME", "이름"), SAY("ROLE", "역할"), SAY("ACTIVITY", "상태"),

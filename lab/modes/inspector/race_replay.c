@@ -7,9 +7,8 @@
 
 /* Finding a row without its event requires a scan, so the snapshot's metrics are used for that
  * anomaly. */
-static bool applies(const struct model *model, const struct part *component)
+static bool applies(const struct model *model, const struct part *)
 {
-    (void)component;
     bool found =
         status_is_wrong(&model->look.status) || (inspector_of(model)->tab == INSPECT_COLLISION);
     for (enum anomaly_kind kind = 0; kind < ANOMALY_ROW_WITHOUT_EVENT; kind++)
@@ -17,9 +16,8 @@ static bool applies(const struct model *model, const struct part *component)
     return found;
 }
 
-static void open_tab(struct model *model, const struct part *component)
+static void open_tab(struct model *model, const struct part *)
 {
-    (void)component;
     collision_view_open(&inspector_of(model)->collisions, model->session, 1u << twins_focus(model),
                         "");
 }
@@ -35,10 +33,9 @@ static void step(struct model *model, int delta)
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *component)
+                 const struct part *)
 {
     struct collision_view *view = &inspector_of(frame->model)->collisions;
-    (void)component;
     if (view->count == 0) {
         draw_caption(canvas, &area, race_replay_none.in[frame->model->language],
                      race_replay_coverage.in[frame->model->language]);

@@ -212,9 +212,8 @@ void inspector_trace(struct model *model, uint64_t write)
     inspector->traced_from = from;
 }
 
-static bool enter_component(struct model *model, const struct part *component)
+static bool enter_component(struct model *model, const struct part *)
 {
-    (void)component;
     open_inspector(model, INSPECT_OVERVIEW);
     return true;
 }
@@ -328,10 +327,7 @@ static bool is_scroll_step(int delta)
     return delta != 0;
 }
 
-#define CLICK_KEY(digit)                                                                           \
-    {                                                                                              \
-        "Ctrl-" #digit, UNLISTED, .step = click_tab, .by = (digit)                                 \
-    }
+#define CLICK_KEY(digit) {"Ctrl-" #digit, UNLISTED, .step = click_tab, .by = (digit)}
 
 static const struct action tab_and_clock_keys[] = {
     {.also = overview_keys, .here = on_overview},
@@ -399,9 +395,8 @@ const struct screen inspector_screen = {.name = "inspector",
                                         .records = records,
                                         .listener = &listener};
 
-static void open_code(struct model *model, uint64_t unused)
+static void open_code(struct model *model, uint64_t)
 {
-    (void)unused;
     for (uint32_t i = 0; i < model->look.part_count && !applies(model, INSPECT_CODE); i++)
         system_next(model, 1);
     open_inspector(model, INSPECT_CODE);

@@ -195,9 +195,8 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
         draw_throughput(frame, canvas, area, trail);
 }
 
-static bool applies(const struct model *model, const struct part *component)
+static bool applies(const struct model *, const struct part *component)
 {
-    (void)model;
     return component->kind == KIND_SERVER;
 }
 

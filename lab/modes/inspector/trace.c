@@ -257,10 +257,9 @@ static void draw_card(struct frame_context *frame, struct canvas *canvas, struct
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *component)
+                 const struct part *)
 {
     const struct inspector *inspector = inspector_of(frame->model);
-    (void)component;
     if (!inspector->has_trace) {
         draw_caption(canvas, &area,
                      SAY("There is no write to trace yet.", "아직 추적할 쓰기가 없습니다."), NULL);
@@ -368,10 +367,9 @@ static bool applies(const struct model *model, const struct part *component)
 }
 
 /* A lesson starts with the first write that its run lost. */
-static void open(struct model *model, const struct part *component)
+static void open(struct model *model, const struct part *)
 {
     uint64_t write = inspector_of(model)->typed_number;
-    (void)component;
     if (!write && model->guide && model->life_write <= model_world(model)->writes)
         write = model->life_write;
     trace_load(model, write);

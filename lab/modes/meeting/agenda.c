@@ -117,10 +117,9 @@ static void open_agenda(struct model *model)
     model_show(model, &meeting_screen);
 }
 
-static void enter_agenda(struct model *model, uint64_t unused)
+static void enter_agenda(struct model *model, uint64_t)
 {
     const struct handout *talk = talk_file_of(model)->offered;
-    (void)unused;
     if (!talk) {
         open_agenda(model);
         return;
@@ -305,9 +304,8 @@ static void toggle_tours(struct model *model)
     store_plan(model);
 }
 
-static const char *get_tours_key_label(const struct model *model, uint32_t max_scroll)
+static const char *get_tours_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return meeting_of(model)->plan.has_tours
                ? tr(model->language, "skip the tours", "실험과 해설 빼기")
                : NULL;
@@ -324,10 +322,9 @@ static void remove_last_discussion(struct model *model)
     store_plan(model);
 }
 
-static const char *get_remove_key_label(const struct model *model, uint32_t max_scroll)
+static const char *get_remove_key_label(const struct model *model, uint32_t)
 {
     const struct discussions *discussions = &meeting_of(model)->plan.discussions;
-    (void)max_scroll;
     if (discussions->count && discussions->items[discussions->count - 1].is_beliefs)
         return tr(model->language, "remove the beliefs", "통념 빼기");
     if (discussions->count && discussions->items[discussions->count - 1].talk[0])

@@ -7,7 +7,7 @@
 #include "lab/course/path/home_faq.h"
 #include "lab/modes/meeting/scenarios.h"
 
-_Static_assert(PLANNED_ENTRY_BYTES >= FAQ_ID_BYTES, "A plan can name every entry.");
+static_assert(PLANNED_ENTRY_BYTES >= FAQ_ID_BYTES, "A plan can name every entry.");
 
 uint32_t meeting_find_entry_subject(const struct model *model, const struct faq_entry *entry)
 {

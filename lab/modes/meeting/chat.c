@@ -15,8 +15,8 @@
 #include "lab/session/share/result_line.h"
 #include "sim/engine/minmax.h"
 
-_Static_assert(PEOPLE_MAX == CHAT_MAX_PARTICIPANTS, "everybody in a chat has a field");
-_Static_assert(LESSON_CHOICES < CHAT_MAX_OPTIONS, "every choice can be assigned to a line");
+static_assert(PEOPLE_MAX == CHAT_MAX_PARTICIPANTS, "everybody in a chat has a field");
+static_assert(LESSON_CHOICES < CHAT_MAX_OPTIONS, "every choice can be assigned to a line");
 
 const struct action paste_keys[] = {
     {PASTE_KEY, ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = paste_open_prompt}, {0}};
@@ -173,9 +173,8 @@ static bool offer_guess_choices(const struct model *model, struct chat_entry *me
 }
 
 static void append_guess_choice(struct text *to, const struct model *model,
-                                const struct chat_entry *message, uint32_t option)
+                                const struct chat_entry *, uint32_t option)
 {
-    (void)message;
     question_add_styled(to, flow_question(model)->choices[option - 1]);
 }
 
@@ -251,9 +250,8 @@ static bool read_takeaway(const struct model *model, struct chat_entry *message)
 }
 
 /* A later message is appended to the sentence, unless it is worded as a correction. */
-static bool continues_takeaway(const struct model *model, const char *text)
+static bool continues_takeaway(const struct model *, const char *text)
 {
-    (void)model;
     return !chat_is_correction(text);
 }
 

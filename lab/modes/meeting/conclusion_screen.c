@@ -231,9 +231,8 @@ static bool answer_has_drill(const struct model *model)
     return find_answer_drill(model) >= 0;
 }
 
-static void return_from_answer_drill(struct model *model, uint64_t unused)
+static void return_from_answer_drill(struct model *model, uint64_t)
 {
-    (void)unused;
     meeting_resume(model);
 }
 
@@ -279,9 +278,8 @@ static void describe_answer_screen(const struct model *model, struct text *to)
     explore_describe_screen(model, to);
 }
 
-static const char *get_back_key_label(const struct model *model, uint32_t max_scroll)
+static const char *get_back_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return lesson_is_topic(flow_of(model)->lesson)
                ? tr(model->language, "back to the run", "관찰로")
                : NULL;

@@ -146,9 +146,8 @@ static const struct action keys[] = {
 static const struct screen group_field = {
     .keys = keys, .chat = &guesses_reader, .field = rounds_field, .type = rounds_type};
 
-static void open_guess(struct model *model, uint64_t unused)
+static void open_guess(struct model *model, uint64_t)
 {
-    (void)unused;
     model->asking = &group_field;
     rounds_open(model);
 }

@@ -124,8 +124,7 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
     question_draw(&frame, canvas, &page);
 }
 
-bool group_guess_compares(const struct model *model)
+bool group_guess_compares(const struct model *)
 {
-    (void)model;
     return true;
 }

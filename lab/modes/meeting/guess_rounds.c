@@ -140,9 +140,8 @@ static bool rounds_is_submitted(const struct model *model)
     return rounds_are_over(model) || rounds_guess(model, flow_of(model)->person)->locked;
 }
 
-static void rounds_refuse_change(struct model *model, int unused)
+static void rounds_refuse_change(struct model *model, int)
 {
-    (void)unused;
     if (rounds_are_over(model))
         model_tell(model, "%s",
                    tr(model->language, "The guesses are final.", "예측은 이미 확정되었습니다."));

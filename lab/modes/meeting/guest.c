@@ -141,9 +141,8 @@ static void resume_round(struct model *model, uint32_t round)
     }
 }
 
-static void open_guess(struct model *model, uint64_t unused)
+static void open_guess(struct model *model, uint64_t)
 {
-    (void)unused;
     guest_of(model)->line[0] = 0;
     resume_round(model, 1);
 }

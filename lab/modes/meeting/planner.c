@@ -132,7 +132,7 @@ bool planner_add_discussion(struct model *model, const char *question, const cha
         }
     }
 
-    _Static_assert(AGENDA_ROWS <= DISCUSSIONS_MAX, "every row can be a discussion");
+    static_assert(AGENDA_ROWS <= DISCUSSIONS_MAX, "every row can be a discussion");
     if (plan->lesson_count + discussions->count >= AGENDA_ROWS) {
         for (uint32_t i = discussions->count; i-- > 0;)
             if (planner_join_discussion(&discussions->items[i], question, asker))

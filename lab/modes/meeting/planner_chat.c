@@ -125,10 +125,8 @@ static bool read_planner_line(const struct model *model, struct chat_entry *mess
 }
 
 /* The draft lists the questions anyway, so the preview is needed only to rescue a skipped line. */
-static bool has_only_questions(const struct model *model, const struct chat_entry *messages,
-                               uint32_t count)
+static bool has_only_questions(const struct model *model, const struct chat_entry *, uint32_t count)
 {
-    (void)messages;
     return has_pasted_questions(model) && count == paste_preview_of(model)->chat.count;
 }
 

@@ -23,9 +23,8 @@
 #define PATH_BYTES            4096
 #define COPIED_SETTINGS_LINES 60 /* A whole checklist would bury the notes. */
 
-static void open_summary(struct model *model, uint64_t unused)
+static void open_summary(struct model *model, uint64_t)
 {
-    (void)unused;
     model_home(model);
     /* A reloaded page opens the summary without the tab. */
     origin_push(model,

@@ -82,9 +82,8 @@ void takeaways_on_paste(struct model *model)
     edit(model, next_missing(model, 0));
 }
 
-static void open_takeaway(struct model *model, uint64_t unused)
+static void open_takeaway(struct model *model, uint64_t)
 {
-    (void)unused;
     drive_play(model, false);
     model->screen = &takeaway_screen;
     model->message[0] = 0;

@@ -421,9 +421,8 @@ static void show_list(struct model *model)
     model_show(model, &incident_list_screen);
 }
 
-static void open_list(struct model *model, uint64_t unused)
+static void open_list(struct model *model, uint64_t)
 {
-    (void)unused;
     show_list(model);
 }
 

@@ -166,17 +166,15 @@ static void go_to_selected(struct model *model)
     }
 }
 
-static const char *event_log_enter_label(const struct model *model, uint32_t max_scroll)
+static const char *event_log_enter_label(const struct model *model, uint32_t)
 {
     const struct log *log = build_event_log(model);
-    (void)max_scroll;
     return log->selected < log->branch_count ? tr(model->language, "switch branch", "브랜치 전환")
                                              : NULL;
 }
 
-static void open_log(struct model *model, uint64_t unused)
+static void open_log(struct model *model, uint64_t)
 {
-    (void)unused;
     *cursor_of(model) = 0;
     model_show(model, &event_log_screen);
 }

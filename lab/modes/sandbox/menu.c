@@ -194,9 +194,8 @@ static const struct action keys[] = {
     {":", IN_HELP, {"type a command", "명령 입력"}, .call = open_prompt, .second = ';'},
     {0}};
 
-static void open_faults(struct model *model, uint64_t unused)
+static void open_faults(struct model *model, uint64_t)
 {
-    (void)unused;
     menu_open_faults(model);
 }
 

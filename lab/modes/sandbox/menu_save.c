@@ -11,9 +11,8 @@
 
 enum { SAVE, SAVE_AS, DISCARD, HANDOUT, LINK, AGENDA };
 
-static void plan_save(struct model *model, struct menu *menu, const struct menu_row *row)
+static void plan_save(struct model *, struct menu *menu, const struct menu_row *row)
 {
-    (void)model;
     text_add(&TEXT(menu->button), row->label);
 }
 

@@ -176,10 +176,9 @@ void recording_print_notice(struct model *model)
 
 /* --- The handout, the link and the agenda ----------------------------------------------------- */
 
-static void write_handout_chart(FILE *file, const struct model *model, const void *content)
+static void write_handout_chart(FILE *file, const struct model *, const void *content)
 {
     const struct handout *handout = content;
-    (void)model;
     run_chart_write(handout->chart, handout->session, file);
 }
 

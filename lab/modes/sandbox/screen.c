@@ -22,9 +22,8 @@
 #include "lab/modes/sandbox/phone.h"
 #include "lab/modes/sandbox/building_keys.h"
 
-static bool can_compare(const struct model *model)
+static bool can_compare(const struct model *)
 {
-    (void)model;
     return true;
 }
 
@@ -54,9 +53,8 @@ static void open_event_log(struct model *model)
     screen_enter(model, "events", 0);
 }
 
-static const char *compare_key_label(const struct model *model, uint32_t max_scroll)
+static const char *compare_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     if (twins_exist(model))
         return tr(model->language, "end the comparison", "비교 끝내기");
     return NULL;
@@ -72,10 +70,8 @@ static enum listing compare_key_listing(const struct model *model)
 
 /* Other screens handle `m`, `F` and `T`. These entries only list those keys on the key line, and
  * pass them on. */
-static bool pass_key_on(struct model *model, const struct key *key)
+static bool pass_key_on(struct model *, const struct key *)
 {
-    (void)model;
-    (void)key;
     return false;
 }
 

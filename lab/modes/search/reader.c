@@ -135,11 +135,10 @@ static void reader_describe(const struct model *model, struct text *to)
     lesson_plain(to, text, text + strlen(text));
 }
 
-static void reader_open(struct model *model, uint64_t unused)
+static void reader_open(struct model *model, uint64_t)
 {
     struct reader_section section = reader_get_section(model);
     struct canvas canvas;
-    (void)unused;
     model_show(model, &passage_screen);
     if (!canvas_init(&canvas, model->rows, model->columns))
         return;

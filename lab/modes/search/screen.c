@@ -110,9 +110,8 @@ static void translate_results(struct model *model)
 }
 
 /* An address without a query lists all questions, unless there are earlier results. */
-static void reopen_results(struct model *model, uint64_t unused)
+static void reopen_results(struct model *model, uint64_t)
 {
-    (void)unused;
     if (!found_of(model)->count)
         search_list_answers(model, found_of(model));
     model_show(model, PLACE_FOUND);

@@ -39,9 +39,8 @@ static void on_variant_closed(void *user, int variant)
 
 /* Selects the commands that only write output, which the replay skips. A `chart` inside the
  * replay would recurse forever. */
-static bool is_output_only_command(void *user, const struct command *command)
+static bool is_output_only_command(void *, const struct command *command)
 {
-    (void)user;
     return word_listed(command_word(command, 0), "chart share files report trace-write");
 }
 

@@ -1,6 +1,7 @@
 /* Computes the monthly cost of a machine and of a world. */
 #include "lab/output/price/price.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -168,7 +169,7 @@ static bool cost_of_traffic_in_cents(const struct world *world, uint64_t *cents)
     const uint64_t gigabytes = cost_count_billed_traffic(prices, world) / 1000000000,
                    millicents_per_dollar = 100000;
     uint64_t millicents;
-    if (__builtin_mul_overflow(gigabytes, prices->traffic_cents_per_tb, &millicents))
+    if (ckd_mul(&millicents, gigabytes, prices->traffic_cents_per_tb))
         return false;
     *cents = (millicents / (millicents_per_dollar / 2) + 1) / 2 * 100;
     return true;

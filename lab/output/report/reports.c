@@ -110,9 +110,8 @@ static bool is_spof_hidden(const struct session *session)
 
 /* These reports describe every write and message, so they could reveal the answer to any
  * prediction. */
-static bool always_hidden(const struct session *session)
+static bool always_hidden(const struct session *)
 {
-    (void)session;
     return true;
 }
 

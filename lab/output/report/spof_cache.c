@@ -13,9 +13,9 @@
 #define CACHE_SIZE 8
 /* Longer scripts contain recorded traffic from external apps and do not recur. */
 #define MAX_SCRIPT_BYTES (1u << 20)
-#define TAIL_OFFSET      offsetof(struct spof, count) /* The members after the large `parts` array. */
-#define TAIL_BYTES       (sizeof(struct spof) - TAIL_OFFSET)
-_Static_assert(TAIL_OFFSET == sizeof(struct spof_part) * SPOF_PARTS_MAX, "the parts come first");
+#define TAIL_OFFSET offsetof(struct spof, count) /* The members after the large `parts` array. */
+#define TAIL_BYTES  (sizeof(struct spof) - TAIL_OFFSET)
+static_assert(TAIL_OFFSET == sizeof(struct spof_part) * SPOF_PARTS_MAX, "the parts come first");
 
 /* The cache key, which has every option that a result depends on. */
 struct cache_key {

@@ -30,8 +30,8 @@ static int metric_index_of(const struct world *world, uint32_t id,
     static const char *const names[COUNTED_METRICS] = {"acked",     "refused",      "timed_out",
                                                        "in_flight", "calls_failed", "connections",
                                                        "bus_sent",  "appended"};
-    static _Thread_local bool is_cached[KIND_COUNT][COUNTED_METRICS];
-    static _Thread_local int indexes[KIND_COUNT][COUNTED_METRICS];
+    static thread_local bool is_cached[KIND_COUNT][COUNTED_METRICS];
+    static thread_local int indexes[KIND_COUNT][COUNTED_METRICS];
     unsigned kind = component_at(world, id)->kind;
     if (!is_cached[kind][counted_metric])
         indexes[kind][counted_metric] =

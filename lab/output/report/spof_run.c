@@ -38,10 +38,9 @@ static struct world *spof_world(const struct spof_try *trial)
     return session_variant(trial->session, trial->from ? 0 : trial->options->variant)->world;
 }
 
-bool spof_leaves_out(void *user, const struct command *command)
+bool spof_leaves_out(void *, const struct command *command)
 {
     struct command tail;
-    (void)user;
     command_tail(&tail, command, strchr(command_word(command, 0), ':') != NULL);
     return word_listed(command_word(&tail, 0), "at after every ramp") ||
            command_effect(&tail) == EFFECT_FAULT || command_effect(&tail) == EFFECT_RECOVERY;

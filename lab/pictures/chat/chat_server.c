@@ -405,11 +405,9 @@ static bool chat_server_applies(const struct look *snapshot, const struct part *
            look_part_id(snapshot, selected->machine);
 }
 
-static struct picture_heights chat_server_measure_selected(struct frame_context *frame,
-                                                           const struct part *selected, int columns)
+static struct picture_heights chat_server_measure_selected(struct frame_context *,
+                                                           const struct part *, int columns)
 {
-    (void)frame;
-    (void)selected;
     int full = 2 + CHAT_ROWS + (columns < CHAT_WIDE_COLUMNS);
     if (columns >= CHAT_LARGE_COLUMNS)
         full += 2;

@@ -3,7 +3,6 @@
  * do the writes, the picture shows the posts that wait in each consumer instead of the authors and
  * readers.
  */
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "lab/pictures/box_chain.h"

@@ -419,9 +419,8 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
     draw_server_memory_box(frame, side, &budget, canvas, server_area);
 }
 
-static struct picture_heights measure_memory_budget(struct frame_context *frame, int columns)
+static struct picture_heights measure_memory_budget(struct frame_context *, int columns)
 {
-    (void)frame;
     int users_row = columns < BUDGET_USERS_COLUMNS;
     return (struct picture_heights){.full = 5 + users_row, .compact = 4 + users_row};
 }

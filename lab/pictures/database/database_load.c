@@ -533,10 +533,9 @@ static bool threads_apply_inside(const struct look *snapshot, const struct part 
            (user && user->kind == KIND_SERVER && !database_next_user(snapshot, selected, user));
 }
 
-static struct picture_heights measure_threads_inside(struct frame_context *frame,
-                                                     const struct part *selected, int columns)
+static struct picture_heights measure_threads_inside(struct frame_context *, const struct part *,
+                                                     int)
 {
-    (void)frame, (void)selected, (void)columns;
     return (struct picture_heights){.full = 9, .compact = 5};
 }
 

@@ -305,10 +305,9 @@ static void draw_pools_inside(struct frame_context *frame, const struct part *se
 }
 
 static struct picture_heights measure_pools_inside(struct frame_context *frame,
-                                                   const struct part *selected, int columns)
+                                                   const struct part *selected, int)
 {
     int rows = POOL_FIXED_ROWS;
-    (void)columns;
     for (const struct part *user = NULL;
          (user = database_next_user(frame->looks[0], selected, user));)
         rows++;

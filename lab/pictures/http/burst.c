@@ -190,7 +190,7 @@ const struct picture picture_latest_burst = {.name = "latest-burst",
 
 /* --- The sandbox: the latest requests of a client or a balancer ------------------------------- */
 
-_Static_assert(EXCHANGE_LOG_SIZE == REQUEST_LOG_BURST, "Each sample needs a row.");
+static_assert(EXCHANGE_LOG_SIZE == REQUEST_LOG_BURST, "Each sample needs a row.");
 
 enum { SENDER_NAME_COLUMNS = 16, SENDER_SHORT_NAME_COLUMNS = 7 };
 
@@ -297,10 +297,8 @@ static bool burst_applies_inside(const struct look *snapshot, const struct part 
     return look_exchanges_find(&snapshot->exchanges, selected->id) != NULL;
 }
 
-static struct picture_heights burst_measure_inside(struct frame_context *frame,
-                                                   const struct part *selected, int columns)
+static struct picture_heights burst_measure_inside(struct frame_context *, const struct part *, int)
 {
-    (void)frame, (void)selected, (void)columns;
     return (struct picture_heights){.full = 8, .compact = 7};
 }
 

@@ -49,8 +49,8 @@ static void describe_checks(struct frame_context *frame, unsigned side,
     box->short_lines[0] = PRINT("%s/%d failures", "체크 실패 %s/%d", count_text, (int)fall);
     box->lines[1] = unanswered ? PRINT(UI_WARN("no response for %s s"), UI_WARN("%s초째 응답 없음"),
                                        frame_context_seconds(frame, (int64_t)target->check_age_ns))
-                    : !failed                 ? PRINT("%s s between checks", "체크 간격 %s초",
-                                                      frame_context_seconds(frame, interval_ns))
+                    : !failed  ? PRINT("%s s between checks", "체크 간격 %s초",
+                                       frame_context_seconds(frame, interval_ns))
                     : target->check_timed_out ? SAY("timed out", "응답 없이 실패")
                                               : SAY("refused at once", "즉시 거절됨");
     box->short_lines[1] = unanswered ? SAY(UI_WARN("no response"), UI_WARN("응답 없음")) : "";

@@ -150,16 +150,14 @@ static struct variant_card protocol_card(struct frame_context *frame,
     return card;
 }
 
-static void draw_protocols(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_protocols(struct frame_context *frame, unsigned, struct canvas *canvas)
 {
-    (void)side;
     draw_cards(frame, canvas, protocol_card, 200 * (int64_t)MS_NS);
 }
 
 /* A choice is about the slowest protocol, whichever case that is. */
-static bool count_protocols(struct frame_context *frame, unsigned side, struct running_count *tally)
+static bool count_protocols(struct frame_context *frame, unsigned, struct running_count *tally)
 {
-    (void)side;
     struct variant_card cards[MAX_VARIANTS];
     int count = collect_cards(frame, protocol_card, cards), slowest = 0;
     if (frame->current.question->form != QUESTION_CHOICE || !count)
@@ -214,9 +212,8 @@ static struct variant_card traffic_card(struct frame_context *frame,
     return card;
 }
 
-static void draw_traffic(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_traffic(struct frame_context *frame, unsigned, struct canvas *canvas)
 {
-    (void)side;
     draw_cards(frame, canvas, traffic_card, 1);
 }
 

@@ -350,9 +350,8 @@ static void toggle_picture_and_diagram(struct model *model)
     model->redraw = true;
 }
 
-static const char *get_view_toggle_label(const struct model *model, uint32_t max_scroll)
+static const char *get_view_toggle_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     if (is_diagram_replaced(model))
         return NULL;
     if (get_sandbox_view(model)->inherited.picture)

@@ -415,10 +415,9 @@ static bool queue_applies_inside(const struct look *snapshot, const struct part 
 }
 
 static struct picture_heights measure_queue_inside(struct frame_context *frame,
-                                                   const struct part *selected, int columns)
+                                                   const struct part *selected, int)
 {
     struct consumers consumers;
-    (void)columns;
     read_consumer_states(frame, 0, find_selected_queue(frame->looks[0], selected), &consumers);
     const int rows = ui_min(consumers.count, MAX_CONSUMERS) + 3;
     return (struct picture_heights){.full = ui_max(rows, 8),

@@ -633,12 +633,8 @@ static bool is_single_redis(const struct look *snapshot, const struct part *sele
     return selected->kind == KIND_STORE && store_group_read(snapshot, selected).size == 1;
 }
 
-static struct picture_heights measure_single_redis(struct frame_context *frame,
-                                                   const struct part *selected, int columns)
+static struct picture_heights measure_single_redis(struct frame_context *, const struct part *, int)
 {
-    (void)frame;
-    (void)selected;
-    (void)columns;
     return picture_disk.heights;
 }
 

@@ -178,10 +178,9 @@ static void draw_slots(struct frame_context *frame, unsigned side, struct canvas
 }
 
 /* Replicas need a second row of boxes. */
-static struct picture_heights measure_slots(struct frame_context *frame, int columns)
+static struct picture_heights measure_slots(struct frame_context *frame, int)
 {
     const struct look *snapshot = frame->looks[0];
-    (void)columns;
     for (const struct part *node = snapshot->parts; node < snapshot->parts + snapshot->part_count;
          node++)
         if (node->kind == KIND_STORE && node->family != node->id)

@@ -277,9 +277,8 @@ bool script_system_visit(const char *script, script_system_visitor *visit, void 
 
 /* --- A script that needs no other file -------------------------------------------------------- */
 
-static bool append_system_command(void *text, const struct command *command, struct error *error)
+static bool append_system_command(void *text, const struct command *command, struct error *)
 {
-    (void)error;
     text_reserve(text, 2 * sizeof *command);
     language_join(text, command);
     text_add(text, "\n");

@@ -17,7 +17,7 @@
 #define IN_FLIGHT_NS    SECOND_NS
 #define LATE_FAULTS_MAX 2u
 
-_Static_assert(ROUTE_LINES_MAX == ANOMALY_LINES_MAX, "Anomalies are counted for each line.");
+static_assert(ROUTE_LINES_MAX == ANOMALY_LINES_MAX, "Anomalies are counted for each line.");
 
 uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind kind,
                           struct anomaly pairs[ANOMALY_PAIRS_MAX])

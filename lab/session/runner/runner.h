@@ -18,7 +18,6 @@
 #ifndef LAB_SESSION_RUNNER_RUNNER_H
 #define LAB_SESSION_RUNNER_RUNNER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,8 +1,6 @@
 /* Follows each client's route, and a queue's consumer after it, to count their Redis commands. */
 #include "lab/session/snapshot/fan_out.h"
 
-#include <stdbool.h>
-
 #include "lab/session/snapshot/routes.h"
 #include "sim/route/definition.h"
 #include "sim/route/mix.h"

@@ -19,11 +19,11 @@
 #define SATURATED_PERCENT        90
 #define SATURATED_CPU_PERCENT    96
 #define NEARLY_SATURATED_PERCENT 75
-#define SLOW_LINK_NS             (5 * MS_NS) /* A call within one region takes well under this, one way. */
-#define FULL_PERCENT             99
-#define SLOW_DISK_PERCENT        50
-#define CONTENDED_PERCENT        60
-#define GC_BOUND_PERCENT         40
+#define SLOW_LINK_NS      (5 * MS_NS) /* A call within one region takes well under this, one way. */
+#define FULL_PERCENT      99
+#define SLOW_DISK_PERCENT 50
+#define CONTENDED_PERCENT 60
+#define GC_BOUND_PERCENT  40
 #define MAX_STOLEN_PERCENT                                                                         \
     50 /* The scheduler gives another process at most half of a busy core.                         \
         */

@@ -7,7 +7,6 @@
 #ifndef LAB_SESSION_SNAPSHOT_IMPAIRMENTS_H
 #define LAB_SESSION_SNAPSHOT_IMPAIRMENTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* An earlier one can lead to a later one in the same process, but not the reverse. */

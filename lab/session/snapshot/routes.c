@@ -14,7 +14,7 @@
 #include "sim/sim.h"
 #include "sim/sql/table.h"
 
-_Static_assert(CODE_LINES == ROUTE_LINES_MAX, "a listing holds a whole route");
+static_assert(CODE_LINES == ROUTE_LINES_MAX, "a listing holds a whole route");
 
 /* --- The processes that run a route ----------------------------------------------------------- */
 

@@ -12,16 +12,16 @@
 #define CODE_LISTINGS 4
 #define CODE_FACTS    6
 
-enum code_bracket { BRACKET_NONE, BRACKET_OPENS, BRACKET_CONTINUES, BRACKET_CLOSES };
+enum code_bracket : uint8_t { BRACKET_NONE, BRACKET_OPENS, BRACKET_CONTINUES, BRACKET_CLOSES };
 
 struct code_line {
     char text[160];
     struct route_command command; /* Only look_code_take() fills it in. */
     char spring[LANGUAGES][32];   /* What the step is in a Spring application; empty if nothing. */
-    uint8_t brackets[CODE_LANES]; /* enum code_bracket */
-    uint8_t lock_lanes;           /* A bit for each lane whose bracket is that of a lock. */
-    uint8_t step_type;            /* enum step_type */
-    bool holds_lock;              /* A request on this line holds a lock, or waits for it. */
+    enum code_bracket brackets[CODE_LANES];
+    uint8_t lock_lanes;                 /* A bit for each lane whose bracket is that of a lock. */
+    uint8_t step_type;                  /* enum step_type */
+    bool holds_lock;                    /* A request on this line holds a lock, or waits for it. */
     bool opens_transaction, opens_lock; /* It opens a transaction, or a lock. */
     bool is_loop;                       /* It starts with `for`. */
     struct line_view view;

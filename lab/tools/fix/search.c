@@ -264,11 +264,10 @@ static char *search_write_job(const struct fix_search *search, struct search_job
     return script;
 }
 
-static bool search_start_trial(void *user, void *state, uint64_t index)
+static bool search_start_trial(void *user, void *state, uint64_t)
 {
     struct fix_search *search = user;
     struct search_worker *worker = state;
-    (void)index;
     if (search->result.is_complete || search->started_count == search->job_count)
         return false;
 

@@ -16,7 +16,7 @@
 #define ALL_PORTS        "1024 65535"
 #define AUTO_CONNECTIONS "50"
 
-_Static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
+static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
 
 /* --- Identical components --------------------------------------------------------------------- */
 

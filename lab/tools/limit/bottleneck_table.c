@@ -102,22 +102,10 @@ static bool hosts_service(const struct world *world, uint32_t machine)
     return hosts_role(world, machine, ROLE_SERVICE);
 }
 
-#define THREADS                                                                                    \
-    {                                                                                              \
-        "the thread pool of {0}", "{0}의 스레드 풀"                                           \
-    }
-#define CONNECTIONS                                                                                \
-    {                                                                                              \
-        "the connection limit of {0}", "{0}의 커넥션 한도"                                   \
-    }
-#define RATE_LIMIT                                                                                 \
-    {                                                                                              \
-        "the rate limiter of {0}", "{0}의 레이트 리미터"                                    \
-    }
-#define CONCURRENCY                                                                                \
-    {                                                                                              \
-        "the concurrency limit of {0}", "{0}의 동시 요청 한도"                              \
-    }
+#define THREADS     {"the thread pool of {0}", "{0}의 스레드 풀"}
+#define CONNECTIONS {"the connection limit of {0}", "{0}의 커넥션 한도"}
+#define RATE_LIMIT  {"the rate limiter of {0}", "{0}의 레이트 리미터"}
+#define CONCURRENCY {"the concurrency limit of {0}", "{0}의 동시 요청 한도"}
 
 /* clang-format off */
 const struct bottleneck_row bottleneck_rows[] = {

@@ -49,20 +49,18 @@ const struct limit_result *limit_result(const struct limit_search *search)
     return &search->result;
 }
 
-static bool step_start(void *user, void *worker, uint64_t index)
+static bool step_start(void *user, void *worker, uint64_t)
 {
     struct limit_search *search = user;
     struct limit_entry *entry =
         search->result.stage == LIMIT_DONE ? NULL : limit_trial_pool_take(&search->pool);
-    (void)index;
     if (entry)
         limit_worker_begin(worker, &search->pool.setup, entry);
     return entry != NULL;
 }
 
-static bool step_advance(void *user, void *worker, uint64_t max_events)
+static bool step_advance(void *, void *worker, uint64_t max_events)
 {
-    (void)user;
     return limit_worker_work(worker, max_events);
 }
 

@@ -120,7 +120,7 @@ struct limit_verdict {
     struct route_outcomes outcomes;
     /* For each type, the highest mean utilization outside the load generator, however low. */
     uint8_t max_percent[RESOURCE_TYPES];
-    _Alignas(8) unsigned char notes[LIMIT_NOTES_BYTES];
+    alignas(8) unsigned char notes[LIMIT_NOTES_BYTES];
 };
 
 enum limit_unit {

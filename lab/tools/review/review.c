@@ -252,11 +252,10 @@ static void stage_advance(struct review *review)
 
 /* --- the runner --- */
 
-static bool worker_start(void *user, void *state, uint64_t index)
+static bool worker_start(void *user, void *state, uint64_t)
 {
     struct review_search *search = ((struct review *)user)->search;
     struct trial_worker *worker = state;
-    (void)index;
     if (search->next_trial == search->trial_count)
         return false;
     *worker = (struct trial_worker){.trial = search->trials[search->next_trial++],
@@ -269,10 +268,9 @@ static bool worker_step(void *user, void *state, uint64_t max_events)
     return trial_step(user, state, max_events);
 }
 
-static bool worker_finish(void *user, void *state)
+static bool worker_finish(void *user, void *)
 {
     struct review *review = user;
-    (void)state;
     if (++review->runs_done == review->runs_planned)
         stage_advance(review);
     return true;

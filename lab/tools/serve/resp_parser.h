@@ -9,7 +9,6 @@
 #ifndef LAB_TOOLS_SERVE_RESP_PARSER_H
 #define LAB_TOOLS_SERVE_RESP_PARSER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -209,7 +209,7 @@ static bool prepare_sweep(struct sweep *sweep)
 }
 
 /* Threads may still be running, so the program exits without freeing anything. */
-static _Noreturn void exit_sweep_early(struct sweep *sweep)
+[[noreturn]] static void exit_sweep_early(struct sweep *sweep)
 {
     int signal_number = sweep_signal();
     if (signal_number && !sweep->output.csv && !sweep->output.json) {

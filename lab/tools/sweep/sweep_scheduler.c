@@ -129,13 +129,12 @@ static struct sweep_checkpoint *choose_checkpoint(struct sweep_scheduler *sweep_
     return root->next < root->end && fits ? root : other;
 }
 
-static bool run_start(void *user, void *state, uint64_t index)
+static bool run_start(void *user, void *state, uint64_t)
 {
     struct sweep_scheduler *sweep_scheduler = user;
     struct sweep_worker *worker = state;
     const struct sweep_tree *tree = &sweep_scheduler->tree;
     struct sweep_checkpoint *sweep_checkpoint = choose_checkpoint(sweep_scheduler, worker);
-    (void)index;
     if (!sweep_checkpoint)
         return false;
     *worker = (struct sweep_worker){.position = sweep_checkpoint->next,
@@ -171,11 +170,10 @@ static struct sweep_checkpoint *make_checkpoint(const struct sweep_tree *tree,
 }
 
 /* Ignores `max_events`, because session_finish cannot be interrupted and no screen waits for it. */
-static bool run_step(void *user, void *state, uint64_t max_events)
+static bool run_step(void *user, void *state, uint64_t)
 {
     const struct sweep_scheduler *sweep_scheduler = user;
     struct sweep_worker *worker = state;
-    (void)max_events;
     if (worker->exhausted)
         session_close(worker->exhausted->session);
     free(worker->exhausted);

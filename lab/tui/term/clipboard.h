@@ -2,8 +2,6 @@
 #ifndef LAB_TUI_TERM_CLIPBOARD_H
 #define LAB_TUI_TERM_CLIPBOARD_H
 
-#include <stdbool.h>
-
 /* Writes `text` to the standard input of a shell command. Returns false if the command fails. */
 bool clipboard_copy_with(const char *command, const char *text);
 

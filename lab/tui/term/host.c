@@ -14,19 +14,16 @@ bool host_is_page(void)
     return false;
 }
 
-void host_link(const char *url)
+void host_link(const char *)
 {
-    (void)url;
 }
 
-void host_file_written(const char *path)
+void host_file_written(const char *)
 {
-    (void)path;
 }
 
-void host_unsaved(bool unsaved)
+void host_unsaved(bool)
 {
-    (void)unsaved;
 }
 
 void host_copy(const char *text)
@@ -48,17 +45,14 @@ void host_mouse(bool is_selecting)
     screen_lend_mouse(is_selecting);
 }
 
-void host_screen(int min_columns, enum language language)
+void host_screen(int, enum language)
 {
-    (void)min_columns;
-    (void)language;
 }
 
 void host_state_begin(void)
 {
 }
 
-void host_state(const char *json)
+void host_state(const char *)
 {
-    (void)json;
 }

@@ -5,8 +5,6 @@
 #ifndef LAB_TUI_TERM_HOST_H
 #define LAB_TUI_TERM_HOST_H
 
-#include <stdbool.h>
-
 #include "sim/engine/language.h"
 
 bool host_is_page(void);

@@ -2,8 +2,6 @@
 #ifndef LAB_TUI_TERM_PALETTE_H
 #define LAB_TUI_TERM_PALETTE_H
 
-#include <stdbool.h>
-
 #include "lab/tui/canvas/canvas.h"
 
 enum theme { THEME_AUTO, THEME_DARK, THEME_LIGHT };

@@ -2,8 +2,6 @@
 #ifndef LAB_TUI_TERM_SCREEN_HOST_H
 #define LAB_TUI_TERM_SCREEN_HOST_H
 
-#include <stdbool.h>
-
 void screen_copy(const char *text); /* Uses OSC 52, which some terminals ignore. */
 void screen_lend_mouse(bool lent);
 

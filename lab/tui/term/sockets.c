@@ -7,9 +7,9 @@
 #include "lab/base/files/alloc.h"
 
 #define READ_BUFFER_BYTES (64u << 10) /* Maximum read per connection and iteration. */
-#define KEPT_BYTES        (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
-#define ACCEPT_BATCH_MAX  64
-#define FIRST_PORT_TAG    (SOCKETS_MAX + 2) /* The lower tags are the numbers of connections. */
+#define KEPT_BYTES (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
+#define ACCEPT_BATCH_MAX 64
+#define FIRST_PORT_TAG   (SOCKETS_MAX + 2) /* The lower tags are the numbers of connections. */
 
 struct connection {
     struct stream *stream; /* NULL if the slot is unused. */

@@ -2,7 +2,6 @@
 #ifndef LAB_TUI_TERM_SOCKETS_HOST_H
 #define LAB_TUI_TERM_SOCKETS_HOST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 extern const bool host_can_stop_listening;

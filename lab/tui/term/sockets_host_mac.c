@@ -30,9 +30,8 @@ void host_timer_set(int timer, uint64_t due_ns)
 }
 
 /* macOS has no public table of the timers of other programs' sockets. */
-void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count)
+void sockets_peers(struct sockets *, struct peer *peers, uint32_t count)
 {
-    (void)sockets;
     for (uint32_t i = 0; i < count; i++)
         peers[i] = (struct peer){.number = peers[i].number, .keepalive = PEER_UNKNOWN};
 }

@@ -68,9 +68,8 @@ static void occupy_standard_descriptors(void)
 }
 
 /* The timer only has to make the loop's descriptor readable. */
-static void on_timer_expired(uv_poll_t *poll, int status, int events)
+static void on_timer_expired(uv_poll_t *, int, int)
 {
-    (void)poll, (void)status, (void)events;
 }
 
 /* libuv passes a new watch to the kernel only when its loop runs, so this asks for a poll. */

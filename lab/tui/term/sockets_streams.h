@@ -5,7 +5,6 @@
 #ifndef LAB_TUI_TERM_SOCKETS_STREAMS_H
 #define LAB_TUI_TERM_SOCKETS_STREAMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

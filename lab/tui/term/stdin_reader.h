@@ -3,7 +3,6 @@
 #define LAB_TUI_TERM_STDIN_READER_H
 
 #include <poll.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 enum stdin_status {

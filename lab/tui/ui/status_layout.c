@@ -71,7 +71,7 @@ void ui_status_bar(struct canvas *canvas, struct rect *body, const struct ui_sta
         if (canvas->flat)
             ui_rule(canvas, row, used + 1, end - used - 1);
         enum style style = !field->style || field->style == STYLE_STRONG ? STYLE_TEXT
-                           : field->style == STYLE_MUTED                 ? STYLE_MUTED
+                           : field->style == STYLE_MUTED ? STYLE_MUTED
                                                          : field->style | STYLE_BOLD;
         used = ui_text_ellipsis(canvas, row + 1, column, end, style, field->value);
         ui_text(canvas, row + 1, used, end, STYLE_MUTED, UI_FIT(end - used, field->detail));

@@ -305,13 +305,12 @@ static int route_find_begin_around_call(const struct route_definition *definitio
 }
 
 /* A call moves behind the commit and its listeners, or before the `begin` if it has a result. */
-static void database_edit_remote_call(struct step_edit *edit, const void *context)
+static void database_edit_remote_call(struct step_edit *edit, const void *)
 {
     const struct route_definition *definition = edit->definition;
     const unsigned index = (unsigned)(edit->line - definition->lines);
     char steps[COMMAND_BYTES], before[ROUTE_LINE_BYTES] = "", rest[ROUTE_LINE_BYTES];
     struct text earlier = TEXT(before), later = TEXT_CLEARED(rest);
-    (void)context;
     if (edit->step != &edit->line->step)
         return;
 

@@ -28,7 +28,7 @@
 #define QUIC_IDLE_NS         (30 * SECOND_NS)
 #define QUIC_BUFFERED        150u /* datagrams that wait for a stopped process: rmem_default */
 
-enum quic_end_state { QUIC_NONE, QUIC_HANDSHAKING, QUIC_OPEN, QUIC_GONE };
+enum quic_end_state : uint16_t { QUIC_NONE, QUIC_HANDSHAKING, QUIC_OPEN, QUIC_GONE };
 #define QUIC_OWNED   1u
 #define QUIC_CLOSING 2u  /* closed by its owner: says so when all is acknowledged */
 #define QUIC_EARLY   4u  /* may send, or takes, data before the handshake is done */
@@ -63,7 +63,7 @@ struct quic_end {
     struct row_list writing;               /* messages with bytes that never went out */
     struct row_list complete;              /* messages of the other end that wait to be read */
     uint32_t component;
-    uint16_t state; /* enum quic_end_state */
+    enum quic_end_state state;
     uint16_t flags;
     uint32_t ptos;    /* in a row */
     uint32_t address; /* of a person (sim/net/address.h); 0: its machine's */

@@ -291,7 +291,7 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
 /* --- Describing messages to the user ---------------------------------------------------------- */
 
 #define BUS_MESSAGE_ROW(type, name)                                                                \
-    [(type)&0xff] = {name, MESSAGE_EITHER, NULL, spelling_write_wire, "RCmb"}
+    [(type) & 0xff] = {name, MESSAGE_EITHER, NULL, spelling_write_wire, "RCmb"}
 static const struct message_row rows[] = {
     BUS_MESSAGE_ROW(BUS_PING, "cluster PING"),
     BUS_MESSAGE_ROW(BUS_PONG, "cluster PONG"),

@@ -8,11 +8,9 @@ struct slots_context {
     uint32_t count;
 };
 
-static void count_slot_range(void *user, uint32_t first, uint32_t last, uint32_t node_index)
+static void count_slot_range(void *user, uint32_t, uint32_t, uint32_t node_index)
 {
     struct slots_context *context = user;
-    (void)first;
-    (void)last;
     context->count += context->master == 0 || context->master == node_index;
 }
 
@@ -47,11 +45,10 @@ static void for_each_shard_member(const struct slots_context *context, uint32_t 
 
 /* --- SLOTS ------------------------------------------------------------------------------------ */
 
-static void reply_node(struct query *query, const struct cluster_node *node, uint32_t node_index)
+static void reply_node(struct query *query, const struct cluster_node *node, uint32_t)
 {
     char ip[24] = "";
     struct text text = TEXT(ip);
-    (void)node_index;
     uint16_t port = node_is(node, NODE_NOADDR) ? 0 : query_ip_add(&text, query, node->component);
     reply_array(query->reply, 4);
     reply_words(query->reply, ip);

@@ -12,16 +12,16 @@
 #include "sim/redis/object/object.h"
 
 /* Which replies are suppressed: none, all, the next command's, or the current command's. */
-enum redis_client_mute { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
+enum redis_client_mute : uint32_t { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
 
-enum multi_state { MULTI_NO, MULTI_QUEUING, MULTI_EXECUTING /* EXEC is running. */ };
+enum multi_state : uint32_t { MULTI_NO, MULTI_QUEUING, MULTI_EXECUTING /* EXEC is running. */ };
 
 struct redis_client_state {
-    uint32_t connection;    /* 0 for `tell`, whose state lasts for one command. */
-    uint32_t writer;        /* The component to which this client's writes are attributed, or 0. */
-    uint32_t client_id;     /* The id= of CLIENT LIST. */
-    uint32_t protocol;      /* The RESP version, 2 or 3. */
-    uint32_t multi;         /* enum multi_state */
+    uint32_t connection; /* 0 for `tell`, whose state lasts for one command. */
+    uint32_t writer;     /* The component to which this client's writes are attributed, or 0. */
+    uint32_t client_id;  /* The id= of CLIENT LIST. */
+    uint32_t protocol;   /* The RESP version, 2 or 3. */
+    enum multi_state multi;
     uint32_t aborted;       /* A queued command was invalid, so EXEC will fail. */
     uint32_t dirty_cas;     /* A watched key has changed. */
     uint32_t blocked_count; /* The number of blocked commands, which stop further reading. */
@@ -31,9 +31,9 @@ struct redis_client_state {
     /* The union of the queued commands' flags, except that COMMAND_LOADING means that one of
      * them lacks that flag. */
     uint32_t queued_flags;
-    uint32_t queued_slot;  /* In a cluster, the cluster_query_slot of all queued commands. */
-    uint32_t mute;         /* enum redis_client_mute, set by CLIENT REPLY. */
-    uint32_t last_command; /* The command_number of the last command. */
+    uint32_t queued_slot;        /* In a cluster, the cluster_query_slot of all queued commands. */
+    enum redis_client_mute mute; /* CLIENT REPLY sets it. */
+    uint32_t last_command;       /* The command_number of the last command. */
     uint32_t name_bytes;
     ref name;              /* Set by CLIENT SETNAME. */
     uint32_t database;     /* Set by SELECT. */
@@ -53,7 +53,7 @@ struct queued_command {
 };
 
 /* Why a command is blocked. */
-enum block_reason {
+enum block_reason : uint32_t {
     BLOCKED_ON_KEYS = 1,        /* Waiting for a value in one of its keys. */
     BLOCKED_BY_PAUSE,           /* Waiting for a client pause to end. */
     BLOCKED_BY_EARLIER_COMMAND, /* Waiting for an earlier command on the same connection. */
@@ -64,9 +64,9 @@ enum block_reason {
 struct blocked_command {
     ref packed_args; /* The packed arguments. */
     uint32_t bytes;
-    uint32_t connection;           /* 0 for `tell`, whose reply goes to the log. */
-    uint32_t reason;               /* enum block_reason */
-    uint32_t type;                 /* The enum object_type that it waits for. */
+    uint32_t connection; /* 0 for `tell`, whose reply goes to the log. */
+    enum block_reason reason;
+    enum object_type type;         /* The type that the client waits for. */
     uint32_t first_key, key_count; /* The range of key arguments. */
     ref keys;                      /* u32: the key numbers. */
     uint32_t database;             /* The selected database, for `tell`. */

@@ -1,5 +1,8 @@
 /* Implements the hash commands (t_hash.c of Redis 7.0). */
 #include "sim/redis/object/decimal.h"
+
+#include <stdckdint.h>
+
 #include "sim/redis/commands/members.h"
 
 static const struct dict_entry *find_field(const struct query *query, const struct object *hash,
@@ -60,7 +63,7 @@ void redis_hincrby(struct query *query)
         reply_error(query->reply, "ERR hash value is not an integer");
         return;
     }
-    if (__builtin_add_overflow(number, delta, &number)) {
+    if (ckd_add(&number, number, delta)) {
         reply_error(query->reply, "ERR increment or decrement would overflow");
         return;
     }
@@ -179,9 +182,8 @@ void redis_hgetall(struct query *query)
 /* --- HSCAN and HRANDFIELD --------------------------------------------------------------------- */
 
 static struct string field_name_at(const struct region *region, const struct object *hash,
-                                   uint32_t i, char digits[MEMBER_DIGITS])
+                                   uint32_t i, char[MEMBER_DIGITS])
 {
-    (void)digits;
     return dict_entry_key(region, dict_at(region, &hash->dict, i));
 }
 

@@ -345,7 +345,7 @@ static void run_sort(struct query *query, struct sort *sort, const struct object
     if (sort->key_buffer == NULL)
         return;
     if (object != NULL)
-        order_elements(query, sort, (enum object_type)object->type);
+        order_elements(query, sort, object->type);
     if (query->reply->used != reply_start)
         return; /* An error has been sent. */
     apply_limit(sort, &first, &count);

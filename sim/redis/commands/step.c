@@ -181,7 +181,7 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
     bool exists = call->entry != NULL;
     bool is_number = !exists || key_number(call->world, keys, call->entry, result);
     bool owns_lock = exists && is_number && *result == step->value;
-    switch ((enum resp_operation)step->operation) {
+    switch (step->operation) {
     case OPERATION_GET:
         run_get(call);
         return !exists ? RESP_NIL : is_number ? RESP_OK : RESP_ERROR;

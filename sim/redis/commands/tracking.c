@@ -18,15 +18,15 @@ struct invalidation {
     uint32_t bytes;
 };
 
-enum script_read_state { SCRIPT_NONE, SCRIPT_RUNNING, SCRIPT_HAS_READ };
+enum script_read_state : uint32_t { SCRIPT_NONE, SCRIPT_RUNNING, SCRIPT_HAS_READ };
 
 /* The target of visitors.tracking_table. */
 struct tracking_table {
     struct dict keys, prefixes; /* The values are refs to struct reader_set. */
     struct vector pending;      /* struct invalidation */
     uint32_t client_count;
-    uint32_t writer;         /* The connection whose command is running, or 0. */
-    uint32_t script_state;   /* enum script_read_state */
+    uint32_t writer; /* The connection whose command is running, or 0. */
+    enum script_read_state script_state;
     uint32_t has_broadcasts; /* A prefix has changed keys. */
     uint64_t items;          /* The total number of readers over all keys. */
 };

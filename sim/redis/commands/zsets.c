@@ -253,9 +253,8 @@ static const struct member *member_at(const struct query *query, const struct ob
 /* A large set is visited in hash table order, which a scan requires, and a small one in score
  * order. */
 static struct string scan_member_at(const struct region *region, const struct object *zset,
-                                    uint32_t i, char digits[MEMBER_DIGITS])
+                                    uint32_t i, char[MEMBER_DIGITS])
 {
-    (void)digits;
     if (zset->large != 0)
         return dict_entry_key(region, dict_at(region, &zset->dict, i));
     return zset_member_string(region,
@@ -283,9 +282,8 @@ void redis_zscan(struct query *query)
 /* Members are indexed from the highest score down, the order in which ZRANDMEMBER lists all of
  * them. */
 static struct string random_member_at(const struct region *region, const struct object *zset,
-                                      uint32_t i, char digits[MEMBER_DIGITS])
+                                      uint32_t i, char[MEMBER_DIGITS])
 {
-    (void)digits;
     i = zset->order.count - 1 - i;
     return zset_member_string(region,
                               zset_member(region, zset, sequence_find(region, &zset->order, i)));

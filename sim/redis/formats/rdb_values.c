@@ -257,7 +257,7 @@ static void write_hash(struct output *output, const struct region *region,
 unsigned rdb_type(const struct object *object)
 {
     bool large = object != NULL && object->large != 0;
-    switch (object == NULL ? OBJECT_STRING : (enum object_type)object->type) {
+    switch (object == NULL ? OBJECT_STRING : object->type) {
     case OBJECT_LIST:
         return RDB_LIST;
     case OBJECT_STREAM:

@@ -69,8 +69,8 @@ unsigned log_mark(const struct world *world, const struct log *log, uint64_t wri
 
 static struct ledger_fate mark_to_status(unsigned mark)
 {
-    static const uint8_t states[MARK_STATE + 1] = {
-        [MARK_THERE] = WRITE_THERE, [MARK_LOST] = WRITE_GONE};
+    static const uint8_t states[MARK_STATE + 1] = {[MARK_THERE] = WRITE_THERE,
+                                                   [MARK_LOST] = WRITE_GONE};
     return (struct ledger_fate){states[mark & MARK_STATE], (uint8_t)(mark >> MARK_CAUSE_SHIFT)};
 }
 

@@ -1,5 +1,4 @@
 /* Computes square roots, sines and arcsines in double-double arithmetic (Dekker). */
-#include <stdbool.h>
 
 #include "sim/redis/maths/elementary.h"
 

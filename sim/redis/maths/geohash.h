@@ -7,7 +7,6 @@
 #ifndef SIM_REDIS_MATHS_GEOHASH_H
 #define SIM_REDIS_MATHS_GEOHASH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define GEOHASH_CELLS         9u

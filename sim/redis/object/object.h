@@ -14,7 +14,7 @@
 #include "sim/redis/object/dict.h"
 #include "sim/redis/object/sequence.h"
 
-enum object_type {
+enum object_type : uint32_t {
     OBJECT_NONE,
     OBJECT_STRING,
     OBJECT_LIST,
@@ -26,7 +26,7 @@ enum object_type {
 };
 
 struct object {
-    uint32_t type; /* enum object_type */
+    enum object_type type;
     /* The object has switched permanently to the encoding for many or long elements. */
     uint32_t large;
     struct dict dict;

@@ -308,9 +308,8 @@ static uint64_t list_usage(const struct region *region, const struct object *lis
     return ROBJ_BYTES + QUICKLIST_SIZEOF + (sampled == 0 ? 0 : sampled_bytes * nodes / sampled);
 }
 
-static const char *list_encoding(const struct object *list)
+static const char *list_encoding(const struct object *)
 {
-    (void)list;
     return "quicklist";
 }
 

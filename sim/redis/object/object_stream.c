@@ -244,9 +244,8 @@ void xstream_commands(const struct region *region, const struct object *object,
     emit(user, &command);
 }
 
-static const char *xstream_encoding(const struct object *object)
+static const char *xstream_encoding(const struct object *)
 {
-    (void)object;
     return "stream";
 }
 

@@ -221,17 +221,13 @@ static void string_sizes(const struct object *object, uint32_t key_bytes,
         4 + resp_bulk_bytes(3) + resp_bulk_bytes(key_bytes) + resp_bulk_bytes(object->text_bytes);
 }
 
-static uint64_t string_usage(const struct region *region, const struct object *object,
-                             uint32_t samples)
+static uint64_t string_usage(const struct region *, const struct object *object, uint32_t)
 {
-    (void)region;
-    (void)samples;
     return string_memory_bytes(object);
 }
 
-static const char *string_encoding(const struct object *object)
+static const char *string_encoding(const struct object *)
 {
-    (void)object;
     return "raw";
 }
 

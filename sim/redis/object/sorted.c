@@ -43,9 +43,8 @@ static void *item_or_null(const struct region *region, const struct sequence *it
 
 /* --- Index by ID ------------------------------------------------------------------------------ */
 
-static bool id_is_before(const struct region *region, const void *item, const void *key)
+static bool id_is_before(const struct region *, const void *item, const void *key)
 {
-    (void)region;
     return xid_before(*(const struct xid *)item, *(const struct xid *)key);
 }
 

@@ -1,5 +1,8 @@
 /* Manages the entries of a stream and the nodes that hold them. See xstream.h. */
 #include "sim/net/resp.h"
+
+#include <stdckdint.h>
+
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/xstream.h"
 
@@ -37,8 +40,8 @@ static bool xid_parse_half(const char *at, const char *end, uint64_t *half)
     at += at < end && *at == '+';
     *half = 0;
     for (const char *c = at; c < end; c++)
-        if (*c < '0' || *c > '9' || __builtin_mul_overflow(*half, 10u, half) ||
-            __builtin_add_overflow(*half, (unsigned)(*c - '0'), half))
+        if (*c < '0' || *c > '9' || ckd_mul(half, *half, 10u) ||
+            ckd_add(half, *half, (unsigned)(*c - '0')))
             return false;
     return at < end;
 }

@@ -10,7 +10,7 @@
 #include "sim/net/resp.h"
 
 /* A piece of the stream: one command, or what the master says to its replicas beside. */
-enum repl_kind {
+enum repl_kind : uint32_t {
     REPL_COMMAND,
     REPL_SELECT,
     REPL_PING,
@@ -21,7 +21,7 @@ enum repl_kind {
 struct repl_item {
     uint32_t from, to; /* positions of the journal, of a command; REPL_POST: from is the post */
     uint32_t bytes;
-    uint32_t kind; /* enum repl_kind */
+    enum repl_kind kind;
 };
 
 /* The end of the stream that is kept: for replicas that have not got it yet, and for those that
@@ -34,11 +34,16 @@ struct repl_backlog {
     uint64_t bytes; /* histlen */
 };
 
-enum replica_state { REPLICA_WAIT_START, REPLICA_WAIT_END, REPLICA_BULK, REPLICA_ONLINE };
+enum replica_state : uint16_t {
+    REPLICA_WAIT_START,
+    REPLICA_WAIT_END,
+    REPLICA_BULK,
+    REPLICA_ONLINE
+};
 struct replica {
     uint32_t connection;
     uint32_t component;
-    uint16_t state;      /* enum replica_state */
+    enum replica_state state;
     uint16_t on_ack;     /* its stream begins with its next ACK (repl_start_cmd_stream_on_ack) */
     uint32_t disk;       /* its snapshot goes over the disk */
     uint64_t bulk_left;  /* bytes of the snapshot that it was not sent */
@@ -53,7 +58,7 @@ struct replica {
     uint64_t stuck_s; /* + 1: when it last took less of a snapshot than there was; 0 never */
 };
 
-enum link_state {
+enum link_state : uint32_t {
     LINK_NONE,    /* a master */
     LINK_CONNECT, /* will connect at the next cron */
     LINK_CONNECTING,
@@ -107,7 +112,7 @@ struct repl {
     uint64_t none_since_s;    /* without a replica */
     uint64_t loops;           /* of replicationCron */
     /* its master */
-    uint32_t state;  /* enum link_state */
+    enum link_state state;
     uint32_t oks;    /* answers that LINK_REPLCONF still waits for */
     uint32_t cached; /* 1: it may ask to go on from cached_offset */
     uint32_t asked;  /* 1: its master asked it to be the master (PSYNC FAILOVER) */

@@ -17,7 +17,7 @@
 #define APP_PROPERTIES_MAX 200
 
 /* What stops a start, in the order in which a start meets it. */
-enum app_problem {
+enum app_problem : uint32_t {
     APP_PROBLEM_NONE,
     APP_PROBLEM_ENVIRONMENT, /* The environment file is missing. */
     APP_PROBLEM_JVM,
@@ -37,7 +37,7 @@ struct app_settings {
 };
 
 /* A source overrides the ones before it. */
-enum app_source {
+enum app_source : uint8_t {
     APP_SOURCE_YAML,
     APP_SOURCE_PROPERTIES,
     APP_SOURCE_ENVIRONMENT,
@@ -48,9 +48,9 @@ struct app_property {
     uint16_t name, value;  /* Offsets in `strings`.  A YAML key's name is its whole path. */
     uint16_t line, column; /* Of a value in a file, from 1. */
     uint16_t parent;       /* The index of the YAML key above it, plus 1, or 0. */
-    uint8_t source;        /* enum app_source */
-    bool has_value;        /* False for a YAML key that has keys or items below it. */
-    bool is_string;        /* False if YAML reads the value as a number or a boolean. */
+    enum app_source source;
+    bool has_value; /* False for a YAML key that has keys or items below it. */
+    bool is_string; /* False if YAML reads the value as a number or a boolean. */
     bool is_used;
 };
 

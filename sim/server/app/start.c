@@ -15,7 +15,7 @@
 /* What a process has read.  It stays until the next start. */
 struct app_process {
     struct app_settings settings;
-    uint32_t problem; /* enum app_problem */
+    enum app_problem problem;
     ref message, java_options;
     uint32_t unused;
 };

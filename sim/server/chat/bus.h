@@ -14,7 +14,7 @@
 #include "sim/rabbitmq/amqp_exchange.h"
 #include "sim/server/chat/bus_parameters.h"
 
-enum subscription_state {
+enum subscription_state : uint32_t {
     SUBSCRIPTION_NONE,
     SUBSCRIPTION_BACKING_OFF, /* Waiting before the next connection attempt. */
     SUBSCRIPTION_CONNECTING,  /* Finding the master, connecting or subscribing. */
@@ -26,8 +26,8 @@ struct subscription {
         struct exchange_link link; /* For RabbitMQ. Its first member overlaps `connector`. */
     };
     struct discovery discovery;
-    event_id event;       /* Reconnect delay or connect timeout. */
-    uint32_t state;       /* enum subscription_state */
+    event_id event; /* Reconnect delay or connect timeout. */
+    enum subscription_state state;
     uint32_t channel;     /* The channel that the subscription's jobs belong to. */
     uint32_t job;         /* The message being processed. The next one is read only afterwards. */
     uint16_t readable;    /* 1 if there may be data to read. */

@@ -1,5 +1,8 @@
 /* Evaluates an expression for one row, and parses, compares and prints values. */
 #include "sim/engine/ascii.h"
+
+#include <stdckdint.h>
+
 #include "sim/machine/calendar.h"
 #include "sim/sql/console/internal.h"
 
@@ -100,7 +103,7 @@ static bool parse_interval(const char *string, uint64_t *ns)
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
         for (const char *names = units[i].names; text_list_next(&names, name, sizeof name);)
             if (str_span_is_nocase(name, strlen(name), *string != 0 ? string : "s"))
-                return !__builtin_mul_overflow(count, units[i].ns, ns) && *ns <= INT64_MAX;
+                return !ckd_mul(ns, count, units[i].ns) && *ns <= INT64_MAX;
     return false;
 }
 

@@ -43,16 +43,13 @@ const char *console_app_name(const struct console *console)
 static const char *const database_names[] = {NULL, "information_schema", "mysql",
                                              "performance_schema", "sys"};
 
-static uint64_t database_next(struct console *console, uint64_t row)
+static uint64_t database_next(struct console *, uint64_t row)
 {
-    (void)console;
     return row < sizeof database_names / sizeof *database_names ? row + 1 : 0;
 }
 
-static void database_cell(struct console *console, uint64_t row, unsigned field,
-                          struct datum *datum)
+static void database_cell(struct console *console, uint64_t row, unsigned, struct datum *datum)
 {
-    (void)field;
     datum_set_text(datum, row == 1 ? console_app_name(console) : database_names[row - 1]);
 }
 

@@ -5,24 +5,20 @@
 #define MAX_LISTED_BLOCKERS 16u
 #define SIZE_PRETTY_LIMIT   10240 /* pg_size_pretty switches to the next unit at this value. */
 
-static void call_now(struct query *query, const struct datum *arguments, struct datum *result)
+static void call_now(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     datum_set(result, DATUM_TIME, query->console->world->now_ns);
 }
 
-static void call_backend_pid(struct query *query, const struct datum *arguments,
-                             struct datum *result)
+static void call_backend_pid(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     datum_set(result, DATUM_NUMBER, query->console->pid);
 }
 
-static void call_version(struct query *query, const struct datum *arguments, struct datum *result)
+static void call_version(struct query *query, const struct datum *, struct datum *result)
 {
     struct datum number;
     struct text text = datum_text(result);
-    (void)arguments;
     console_read_setting(query->console, query->console->mysql ? "version" : "server_version",
                          &number);
     text_printf(&text, "%s%s", query->console->mysql ? "" : "PostgreSQL ", number.text);
@@ -93,11 +89,9 @@ static void call_blocking_pids(struct query *query, const struct datum *argument
 }
 
 /* Arrays are stored as text, so this counts the commas. */
-static void call_cardinality(struct query *query, const struct datum *arguments,
-                             struct datum *result)
+static void call_cardinality(struct query *, const struct datum *arguments, struct datum *result)
 {
     uint64_t count = arguments[0].text[0] == '{' && arguments[0].text[1] != '}';
-    (void)query;
     for (const char *c = arguments[0].text; *c != 0; c++)
         count += *c == ',';
     datum_set(result, DATUM_NUMBER, count);
@@ -108,16 +102,13 @@ static bool is_standby(const struct query *query)
     return sql_of(query->console->world, query->console->id)->replication.standby != 0;
 }
 
-static void call_is_in_recovery(struct query *query, const struct datum *arguments,
-                                struct datum *result)
+static void call_is_in_recovery(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     datum_set(result, DATUM_BOOLEAN, is_standby(query));
 }
 
-static void call_promote(struct query *query, const struct datum *arguments, struct datum *result)
+static void call_promote(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     query->console->has_side_effects = true;
     datum_set(result, DATUM_BOOLEAN, 1);
     if (!replication_promote(query->console->world, query->console->id))
@@ -127,10 +118,8 @@ static void call_promote(struct query *query, const struct datum *arguments, str
                      "", NULL, NULL);
 }
 
-static void call_reload_conf(struct query *query, const struct datum *arguments,
-                             struct datum *result)
+static void call_reload_conf(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     query->console->has_side_effects = true;
     console_reload(query->console);
     datum_set(result, DATUM_BOOLEAN, 1);
@@ -172,10 +161,8 @@ static void call_drop_slot(struct query *query, const struct datum *arguments, s
                       arguments[0].text);
 }
 
-static void call_current_wal_lsn(struct query *query, const struct datum *arguments,
-                                 struct datum *result)
+static void call_current_wal_lsn(struct query *query, const struct datum *, struct datum *result)
 {
-    (void)arguments;
     datum_set(result, DATUM_LSN,
               sql_of(query->console->world, query->console->id)->log.wal.written_lsn);
     if (is_standby(query))
@@ -185,55 +172,46 @@ static void call_current_wal_lsn(struct query *query, const struct datum *argume
                      "", NULL, NULL);
 }
 
-static void call_last_receive_lsn(struct query *query, const struct datum *arguments,
-                                  struct datum *result)
+static void call_last_receive_lsn(struct query *query, const struct datum *, struct datum *result)
 {
     struct receiver_row row;
-    (void)arguments;
     if (replication_receiver_row(query->console->world, query->console->id, &row))
         datum_set(result, DATUM_LSN, row.received_lsn);
 }
 
-static void call_last_replay_lsn(struct query *query, const struct datum *arguments,
-                                 struct datum *result)
+static void call_last_replay_lsn(struct query *query, const struct datum *, struct datum *result)
 {
     struct receiver_row row;
-    (void)arguments;
     if (replication_receiver_row(query->console->world, query->console->id, &row))
         datum_set(result, DATUM_LSN, row.replayed_lsn);
 }
 
-static void call_last_replay_timestamp(struct query *query, const struct datum *arguments,
+static void call_last_replay_timestamp(struct query *query, const struct datum *,
                                        struct datum *result)
 {
     struct receiver_row row;
-    (void)arguments;
     if (replication_receiver_row(query->console->world, query->console->id, &row) &&
         row.replayed_ns != 0)
         datum_set(result, DATUM_TIME, row.replayed_ns);
 }
 
-static void call_wal_lsn_diff(struct query *query, const struct datum *arguments,
-                              struct datum *result)
+static void call_wal_lsn_diff(struct query *, const struct datum *arguments, struct datum *result)
 {
-    (void)query;
     if (arguments[0].type == DATUM_LSN && arguments[1].type == DATUM_LSN)
         datum_set(result, DATUM_NUMBER,
                   (uint64_t)arguments[0].number - (uint64_t)arguments[1].number);
 }
 
-static void call_age(struct query *query, const struct datum *arguments, struct datum *result)
+static void call_age(struct query *, const struct datum *arguments, struct datum *result)
 {
-    (void)query;
     if (arguments[0].type == DATUM_TIME && arguments[1].type == DATUM_TIME)
         datum_set(result, DATUM_INTERVAL,
                   (uint64_t)arguments[0].number - (uint64_t)arguments[1].number);
 }
 
 /* MySQL's times have whole seconds. */
-static void call_timediff(struct query *query, const struct datum *arguments, struct datum *result)
+static void call_timediff(struct query *, const struct datum *arguments, struct datum *result)
 {
-    (void)query;
     if (arguments[0].type == DATUM_TIME && arguments[1].type == DATUM_TIME)
         datum_set(result, DATUM_INTERVAL,
                   ((uint64_t)arguments[0].number / SECOND_NS -
@@ -241,10 +219,8 @@ static void call_timediff(struct query *query, const struct datum *arguments, st
                       SECOND_NS);
 }
 
-static void call_time_to_sec(struct query *query, const struct datum *arguments,
-                             struct datum *result)
+static void call_time_to_sec(struct query *, const struct datum *arguments, struct datum *result)
 {
-    (void)query;
     if (arguments[0].type == DATUM_INTERVAL)
         datum_set(result, DATUM_NUMBER, (uint64_t)(arguments[0].number / (int64_t)SECOND_NS));
 }
@@ -258,13 +234,11 @@ static void call_timestampdiff(struct query *query, const struct datum *argument
     call_time_to_sec(query, &difference, result);
 }
 
-static void call_size_pretty(struct query *query, const struct datum *arguments,
-                             struct datum *result)
+static void call_size_pretty(struct query *, const struct datum *arguments, struct datum *result)
 {
     static const char *const units[] = {" bytes", " kB", " MB", " GB", " TB", " PB"};
     int64_t number = arguments[0].number;
     unsigned unit = 0;
-    (void)query;
     if (arguments[0].type != DATUM_NUMBER)
         return;
     for (; number >= SIZE_PRETTY_LIMIT && unit + 1 < sizeof units / sizeof units[0]; unit++)

@@ -12,22 +12,10 @@ struct item {
     uint64_t number;
     const char *text;
 };
-#define WORDS(words)                                                                               \
-    {                                                                                              \
-        DATUM_TEXT, 0, words                                                                       \
-    }
-#define NUMBER(number)                                                                             \
-    {                                                                                              \
-        DATUM_NUMBER, number, NULL                                                                 \
-    }
-#define LSN(lsn)                                                                                   \
-    {                                                                                              \
-        DATUM_LSN, lsn, NULL                                                                       \
-    }
-#define TIME(ns)                                                                                   \
-    {                                                                                              \
-        (ns) != 0 ? DATUM_TIME : DATUM_NULL, ns, NULL                                              \
-    }
+#define WORDS(words)   {DATUM_TEXT, 0, words}
+#define NUMBER(number) {DATUM_NUMBER, number, NULL}
+#define LSN(lsn)       {DATUM_LSN, lsn, NULL}
+#define TIME(ns)       {(ns) != 0 ? DATUM_TIME : DATUM_NULL, ns, NULL}
 
 static void item_to_datum(const struct item *item, struct datum *datum)
 {
@@ -42,9 +30,8 @@ static const char *host_of(const struct world *world, uint32_t id)
     return id != 0 ? component_at(world, component_at(world, id)->machine)->name : "";
 }
 
-static uint64_t single_row_next(struct console *console, uint64_t row)
+static uint64_t single_row_next(struct console *, uint64_t row)
 {
-    (void)console;
     return row == 0;
 }
 
@@ -135,11 +122,9 @@ static const struct view_column slave_status[] = {
     {"Seconds_Behind_Master", 6, false}, {"Last_IO_Error", 7, false},
     {"Last_SQL_Error", 10, false},       {0}};
 
-static void receiver_cell(struct console *console, uint64_t row, unsigned field,
-                          struct datum *datum)
+static void receiver_cell(struct console *console, uint64_t, unsigned field, struct datum *datum)
 {
     struct receiver_row status;
-    (void)row;
     if (!replication_receiver_row(console->world, console->id, &status))
         return;
     const char *waiting_state =
@@ -214,11 +199,10 @@ static uint64_t binlog_next(struct console *console, uint64_t row)
 
 static const struct view_column binlog[] = {{"File", 0, false}, {"Position", 1, false}, {0}};
 
-static void binlog_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
+static void binlog_cell(struct console *console, uint64_t, unsigned field, struct datum *datum)
 {
     const struct sql_files *files = &sql_of(console->world, console->id)->log.bin;
     struct text text = datum_text(datum);
-    (void)row;
     if (field == 0)
         text_printf(&text, "binlog.%06u", files->number);
     else
@@ -231,13 +215,11 @@ static const struct view_column archiver[] = {{"archived_count", 0, false},
                                               {"last_failed_time", 3, false},
                                               {0}};
 
-static void archiver_cell(struct console *console, uint64_t row, unsigned field,
-                          struct datum *datum)
+static void archiver_cell(struct console *console, uint64_t, unsigned field, struct datum *datum)
 {
     const struct archiver_stats stats = backup_archiver_stats(console->world, console->id);
     const struct item items[] = {NUMBER(stats.archived), TIME(stats.archived_ns),
                                  NUMBER(stats.failed), TIME(stats.failed_ns)};
-    (void)row;
     item_to_datum(&items[field], datum);
 }
 
@@ -245,13 +227,11 @@ static const struct view_column database[] = {
     {"datname", 0, false},       {"numbackends", 1, false}, {"xact_commit", 2, false},
     {"xact_rollback", 3, false}, {"deadlocks", 4, false},   {0}};
 
-static void database_cell(struct console *console, uint64_t row, unsigned field,
-                          struct datum *datum)
+static void database_cell(struct console *console, uint64_t, unsigned field, struct datum *datum)
 {
     const struct sql *db = sql_of(console->world, console->id);
     const struct item items[] = {WORDS("app"), NUMBER(db->connections + 1), NUMBER(db->commits),
                                  NUMBER(db->rollbacks), NUMBER(db->locks.deadlocks)};
-    (void)row;
     item_to_datum(&items[field], datum);
 }
 

@@ -3,8 +3,6 @@
 The phases are those of generator.py. Every member sends a message between the last repair and the end of the load.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 

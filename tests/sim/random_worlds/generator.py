@@ -3,8 +3,6 @@
 A run is calm until 30 s, has faults until 100 s and low load from 110 s, is measured from 500 s to 530 s, and then has no load until 700 s.
 """
 
-from __future__ import annotations
-
 import random
 import re
 import shlex

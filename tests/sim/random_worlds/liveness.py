@@ -4,8 +4,6 @@ A hang usually needs a fault inside a window of milliseconds, or at the very ins
 times miss the latter, so most times here come from the trace of the run so far. The phases after the faults are those of generator.py.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import json

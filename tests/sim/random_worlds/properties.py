@@ -1,7 +1,5 @@
 """The properties that hold in every generated world. Each check yields lines of the form "property: what was seen"."""
 
-from __future__ import annotations
-
 import functools
 import json
 import os

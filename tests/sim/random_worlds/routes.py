@@ -4,8 +4,6 @@ Whatever else a route does, it keeps the rules of three tables, so that their co
 `counters` only sees increments, and each of them inserts a row into `journal` in the same transaction.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

@@ -75,9 +75,8 @@ static const struct metric metrics[] = {
     {"connections", UNIT_COUNT, METRIC_GAUGE, offsetof(struct echo, connections), NULL,
      "open connections", "열린 연결 수", .sense = SENSE_BENEFIT}};
 
-static void serialize_hello(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_hello(struct spelling *to, const struct message *, const char *wire)
 {
-    (void)message;
     text_add(&to->head, wire);
 }
 

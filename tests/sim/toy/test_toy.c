@@ -27,9 +27,8 @@ static int64_t metric_value(const struct lab *lab, const char *name)
     return figure->value.number;
 }
 
-static void a_client_can_call_the_new_kind(void **state)
+static void a_client_can_call_the_new_kind(void **)
 {
-    (void)state;
     struct lab *lab = open_echo_world(LANGUAGE_EN);
     assert_true(metric_value(lab, "users.acked") > 400);
     assert_int_equal(metric_value(lab, "users.refused") + metric_value(lab, "users.timed_out"), 0);
@@ -37,9 +36,8 @@ static void a_client_can_call_the_new_kind(void **state)
     close_lab(lab);
 }
 
-static void the_diagram_shows_the_new_kinds_metrics(void **state)
+static void the_diagram_shows_the_new_kinds_metrics(void **)
 {
-    (void)state;
     struct lab *lab = open_echo_world(LANGUAGE_KO);
     char row[80];
     snprintf(row, sizeof row, "%d echoed", (int)metric_value(lab, "hall.echoed"));
@@ -51,9 +49,8 @@ static void the_diagram_shows_the_new_kinds_metrics(void **state)
     close_lab(lab);
 }
 
-static void the_packet_view_shows_its_messages(void **state)
+static void the_packet_view_shows_its_messages(void **)
 {
-    (void)state;
     struct lab *lab = open_echo_world(LANGUAGE_EN);
     assert_true(model_command(&lab->model, "report ladder hall"));
     assert_non_null(strstr(lab->model.answer, "CALL"));
@@ -61,9 +58,8 @@ static void the_packet_view_shows_its_messages(void **state)
     close_lab(lab);
 }
 
-static void the_spof_search_covers_the_new_kind(void **state)
+static void the_spof_search_covers_the_new_kind(void **)
 {
-    (void)state;
     struct lab *lab = open_echo_world(LANGUAGE_EN);
     const struct spof *spof = session_spof(lab->model.session, 0);
     assert_non_null(spof);

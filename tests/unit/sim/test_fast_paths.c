@@ -92,9 +92,8 @@ static uint64_t run_and_digest(uint64_t seed, bool slow_paths)
     return digest;
 }
 
-static void fast_and_slow_paths_give_the_same_digest(void **unused)
+static void fast_and_slow_paths_give_the_same_digest(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++)
         assert_int_equal(run_and_digest(seed, false), run_and_digest(seed, true));
 }

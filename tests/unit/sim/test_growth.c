@@ -30,9 +30,8 @@ static uint64_t arena_bytes_for_servers(unsigned server_count)
     return bytes;
 }
 
-static void memory_grows_with_the_writes(void **state)
+static void memory_grows_with_the_writes(void **)
 {
-    (void)state;
     uint64_t small_bytes = arena_bytes_for_servers(10), large_bytes = arena_bytes_for_servers(40);
     /* Four times the writes must take less than eight times the memory. Up to 16 servers share a
      * chunk of rows. */

@@ -61,9 +61,8 @@ static void run_scenario(struct message_counts *message_counts, const char *cons
     plain_close(world);
 }
 
-static void redis_and_sentinel_messages_are_well_formed(void **unused)
+static void redis_and_sentinel_messages_are_well_formed(void **)
 {
-    (void)unused;
     static const char *const lines[] = {
         "seed 5",
         "machine a",
@@ -88,9 +87,8 @@ static void redis_and_sentinel_messages_are_well_formed(void **unused)
     assert_true(message_counts.by_type[PROTOCOL_SENTINEL][RESP_ADDRESS & 63] >= 1);
 }
 
-static void server_messages_are_well_formed(void **unused)
+static void server_messages_are_well_formed(void **)
 {
-    (void)unused;
     static const char *const lines[] = {
         "seed 5",
         "machine a",

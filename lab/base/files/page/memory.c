@@ -19,7 +19,7 @@
 struct page_extent {
     struct page_extent *previous;
     uint32_t first, count;
-    _Alignas(16) char bytes[];
+    alignas(16) char bytes[];
 };
 
 bool memory_has_room_for(uint64_t bytes)
@@ -91,10 +91,9 @@ void *memory_reserve(uint64_t bytes)
     return pages + 1;
 }
 
-void memory_release(void *region, uint64_t bytes)
+void memory_release(void *region, uint64_t)
 {
     struct region_pages *pages = region_get_pages(region);
-    (void)bytes;
     for (int i = 0; i < REGION_SPANS; i++) {
         free_extents_from(&pages->tables[i], 0);
         free(pages->tables[i].pages);
@@ -102,10 +101,8 @@ void memory_release(void *region, uint64_t bytes)
     free(pages);
 }
 
-void memory_prefer_large_pages(void *from, uint64_t bytes)
+void memory_prefer_large_pages(void *, uint64_t)
 {
-    (void)from;
-    (void)bytes;
 }
 
 bool memory_is_low(uint64_t *used_bytes)

@@ -1,9 +1,8 @@
 /* Implements program.h for the web page. */
 #include "lab/base/files/program.h"
 
-void program_path(char *path, size_t bytes)
+void program_path(char *path, size_t)
 {
-    (void)bytes;
     path[0] = 0;
 }
 

@@ -241,10 +241,9 @@ static void collect_given_host(const struct brief *brief, const struct command *
         add_unique_name(names, command_word(add, 4));
 }
 
-static void collect_given_component(const struct brief *brief, const struct command *add,
+static void collect_given_component(const struct brief *, const struct command *add,
                                     struct text *names)
 {
-    (void)brief;
     if (word_listed(command_word(add, 4), names->at))
         add_unique_name(names, command_word(add, 2));
 }

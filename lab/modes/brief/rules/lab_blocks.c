@@ -109,7 +109,7 @@ static bool parse_need_line(struct fence *fence)
                                        .metrics = brief_strdup(command_word(line, metric)),
                                        .threshold = brief_strdup(command_word(line, metric + 2)),
                                        .continues_goal = continues_goal,
-                                       .operator=(uint16_t) comparison,
+                                       .operator = (uint16_t)comparison,
                                        .trial = state->trial_count,
                                        .line = line->line,
                                        .from_ns = fence->mark_ns,

@@ -134,14 +134,13 @@ static void run_sample_service(struct running_trial *trial)
     }
 }
 
-static void run_record_out_of_memory(void *user, int variant, struct world *world,
+static void run_record_out_of_memory(void *user, int, struct world *world,
                                      const struct record *record)
 {
     struct running_trial *trial = user;
     struct brief_run *run = trial->run;
     bool is_heap = record->what == TRACE_HEAP_FULL || record->what == TRACE_HEAP_LIMIT;
     int64_t connections = 0;
-    (void)variant;
     if (!is_heap && record->what != TRACE_OOM_KILL)
         return;
     for (uint32_t i = 0; i < trial->server_count; i++)

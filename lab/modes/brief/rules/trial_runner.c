@@ -99,7 +99,7 @@ static bool finding_is_worse(const struct brief_requirement *requirement,
 {
     if (requirement->within_ns)
         return a->recovery_ns > b->recovery_ns;
-    if (requirement->operator== OP_GREATER || requirement->operator== OP_GREATER_EQUAL)
+    if (requirement->operator == OP_GREATER || requirement->operator == OP_GREATER_EQUAL)
         return a->measured.number < b->measured.number;
     return a->measured.number > b->measured.number;
 }

@@ -7,7 +7,6 @@
 #ifndef LAB_MODES_EXPLORE_LIVE_CAPTION_HOLD_H
 #define LAB_MODES_EXPLORE_LIVE_CAPTION_HOLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CAPTION_HOLD_HISTORY 8

@@ -3,7 +3,7 @@
 
 #include "lab/modes/explore/fixes/fixes.h"
 
-_Static_assert(PLAYER_ROWS <= PANEL_RUNS && PLOT_CHARTS <= PANEL_CHARTS, "The panel is too small.");
+static_assert(PLAYER_ROWS <= PANEL_RUNS && PLOT_CHARTS <= PANEL_CHARTS, "The panel is too small.");
 
 /* --- Charts ----------------------------------------------------------------------------------- */
 

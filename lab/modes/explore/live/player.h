@@ -11,7 +11,7 @@
 #include "lab/app/panel/panel.h"
 #include "lab/modes/explore/live/row.h"
 
-#define PLAYER_ROWS               (2 * EXPERIMENT_VALUES) /* A tour may quote the rows of a second setting. */
+#define PLAYER_ROWS (2 * EXPERIMENT_VALUES) /* A tour may quote the rows of a second setting. */
 #define PLAYER_PAUSE_WHEN_SETTLED (TIME_NEVER - 1)
 
 /* The actions and repairs that the selected row allows in this frame. The repair at index

@@ -6,8 +6,8 @@
 
 #define SLICE_MOVES 250
 
-_Static_assert(ORDER_CACHED_ROWS >= 2 * ORDER_REQUESTED_ROWS,
-               "A request must not evict a row that is wanted or being searched.");
+static_assert(ORDER_CACHED_ROWS >= 2 * ORDER_REQUESTED_ROWS,
+              "A request must not evict a row that is wanted or being searched.");
 
 const struct order_row *order_rows_find(const struct order_rows *rows,
                                         const struct race_version *version)

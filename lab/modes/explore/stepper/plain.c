@@ -160,9 +160,9 @@ void stepper_append_moves(struct text *to, const struct explore *explore, enum l
 static void append_request_listings(struct text *to, const struct explore *explore,
                                     enum language language)
 {
-    static const char *const marks[] = {
-        [MARK_NONE] = " ", [MARK_NEXT] = ">",    [MARK_WAITING] = "~",
-        [MARK_DONE] = "+", [MARK_SKIPPED] = "+", [MARK_FAILED] = "x"};
+    static const char *const marks[] = {[MARK_NONE] = " ",    [MARK_NEXT] = ">",
+                                        [MARK_WAITING] = "~", [MARK_DONE] = "+",
+                                        [MARK_SKIPPED] = "+", [MARK_FAILED] = "x"};
     static struct request_listing listing; /* It is too large for the stack. */
     const struct race_run *run = &explore->stepper->run;
     struct shared_item items[SHARED_ITEMS_MAX];

@@ -1,7 +1,7 @@
 /* Builds the chart of limits to which a tour's stops add one bar at a time. See story.h. */
 #include "lab/modes/explore/story/story.h"
 
-_Static_assert(EXPERIMENT_BARS <= CAPACITY_MAX_LIMITS, "A chart holds all bars of a tour.");
+static_assert(EXPERIMENT_BARS <= CAPACITY_MAX_LIMITS, "A chart holds all bars of a tour.");
 
 static void story_insert_bar(struct capacity_chart *chart, const struct tour_bar *bar, bool is_new)
 {

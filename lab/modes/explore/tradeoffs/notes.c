@@ -22,10 +22,9 @@ static struct tradeoffs_view *notes_get_view(const struct model *model)
 }
 
 /* Leaves room for the scroll hint, or for a phone's buttons. */
-static struct rect notes_get_area(const struct model *model, struct canvas *canvas)
+static struct rect notes_get_area(const struct model *, struct canvas *canvas)
 {
     struct rect body = page_center_body(page_body(canvas));
-    (void)model;
     body.rows -= canvas->phone ? TAP_ROWS : 1;
     return body;
 }

@@ -220,9 +220,8 @@ static const struct action keys[] = {
     {.also = lesson_keys},
     {0}};
 
-static bool always_compare(const struct model *model)
+static bool always_compare(const struct model *)
 {
-    (void)model;
     return true;
 }
 

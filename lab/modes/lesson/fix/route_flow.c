@@ -20,7 +20,7 @@ static struct flow_sources route_flow_merge(struct flow_sources a, struct flow_s
 static struct flow_sources route_flow_term(const struct flow_scope *scope,
                                            const struct route_term *term)
 {
-    switch ((enum term_type)term->type) {
+    switch (term->type) {
     case TERM_VARIABLE:
         return scope->variables[term->number];
     case TERM_VALUE:
@@ -57,7 +57,7 @@ static struct flow_sources route_flow_expression(const struct flow_scope *scope,
     const struct flow_sources right = route_flow_term(scope, &expression->right);
     const bool has_same_terms = expression->left.type == expression->right.type &&
                                 expression->left.number == expression->right.number;
-    const enum route_operator op = (enum route_operator)expression->op;
+    const enum route_operator op = expression->op;
     if (op == OPERATOR_NONE)
         return left;
     if ((op == OPERATOR_MULTIPLY &&

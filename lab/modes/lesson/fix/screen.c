@@ -369,11 +369,10 @@ static void recommend_group_fix(const struct model *model, struct fix_table *tab
     table->best = table->trials[table->recommended_row].change;
 }
 
-static void open_step(struct model *model, uint64_t unused)
+static void open_step(struct model *model, uint64_t)
 {
     struct fix *fix = fix_of(model);
     uint64_t hash = hash_lesson_files(flow_of(model)->lesson);
-    (void)unused;
     fix_close_code(model);
     flow_rewind(model);
     if (!fix->table || fix->lesson_hash != hash)

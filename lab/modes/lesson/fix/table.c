@@ -80,10 +80,9 @@ static void add_columns(struct fix_table *table, const struct lesson_text *text)
             add_column(table, i, &text->prices[blocks[i].index].metric, NULL);
 }
 
-static bool add_placeholder(void *user, const char *name, struct text *out)
+static bool add_placeholder(void *user, const char *name, struct text *)
 {
     struct fix_table *table = user;
-    (void)out;
     for (uint32_t i = 0; i < table->placeholder_count; i++)
         if (strcmp(table->placeholders[i], name) == 0)
             return true;

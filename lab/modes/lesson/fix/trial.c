@@ -166,10 +166,9 @@ static bool can_start(const struct fix_table *table, const struct trial *trial)
            (is_baseline(table, trial) || !trial_is_active(&table->trials[0]));
 }
 
-static bool start(void *user, void *state, uint64_t index)
+static bool start(void *user, void *state, uint64_t)
 {
     struct fix_table *table = user;
-    (void)index;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         if (!can_start(table, &table->trials[i]))
             continue;
@@ -247,11 +246,10 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     return !judge_has_failed(session);
 }
 
-static bool step(void *user, void *state, uint64_t max_events)
+static bool step(void *, void *state, uint64_t max_events)
 {
     struct worker *worker = state;
     struct trial *trial = worker->trial;
-    (void)user;
     if (!worker->run.session)
         return !open_session(worker);
     if (worker->is_following_up) {

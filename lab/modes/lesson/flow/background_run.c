@@ -21,10 +21,9 @@ bool background_run_is_usable(const struct session *session)
     return session && !judge_has_failed(session);
 }
 
-static bool step(struct model *model, void *state)
+static bool step(struct model *, void *state)
 {
     struct background_run *background = state;
-    (void)model;
     if (background->search)
         return session_search_step(background->search, TASK_EVENTS, &(struct error){0}) ==
                SPOF_MORE;

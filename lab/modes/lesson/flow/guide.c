@@ -33,9 +33,8 @@ static void keep_moving(struct model *model)
         drive_play(model, model->drive.halt_ns > 0);
 }
 
-static bool allows_fork(struct model *model, const char *line)
+static bool allows_fork(struct model *model, const char *)
 {
-    (void)line;
     return flow_of(model)->step == STEP_VARY;
 }
 

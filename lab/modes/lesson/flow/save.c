@@ -61,20 +61,24 @@ static void take_standing(struct home *home, uint32_t at, const struct standing 
     }
 }
 
+static bool find_standing(const struct model *model, const char *id, struct standing *standing)
+{
+    const struct home *home = home_of(model);
+    const char *listed[HOME_LESSONS];
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        listed[i] = home->lessons[i]->id;
+    progress_migrate_lesson_id(model->progress, id, listed, home->lesson_count);
+    return progress_standing(model->progress, id, standing);
+}
+
 void save_home(struct model *model)
 {
     struct home *home = home_of(model);
     struct standing standing;
     uint64_t newest_ms = 0, now_ms = wall_ms(model);
-    const char *ids[HOME_LESSONS];
-    for (uint32_t i = 0; i < home->lesson_count; i++)
-        ids[i] = home->lessons[i]->id;
-    if (model->progress)
-        progress_migrate_lesson_ids(model->progress, ids, home->lesson_count);
-
     home->go_on = home->review = 0;
     for (uint32_t i = 0; model->progress && i < home->lesson_count; i++)
-        if (progress_standing(model->progress, home->lessons[i]->id, &standing) &&
+        if (find_standing(model, home->lessons[i]->id, &standing) &&
             !is_of_meeting(model, &standing))
             take_standing(home, i, &standing, now_ms, &newest_ms);
 }

@@ -9,7 +9,7 @@
 #include "lab/course/lesson/run.h"
 #include "lab/modes/lesson/flow/review.h"
 
-_Static_assert(SCHEDULE_MAX_QUESTIONS == QUESTIONS_MAX, "every question has a fault time");
+static_assert(SCHEDULE_MAX_QUESTIONS == QUESTIONS_MAX, "every question has a fault time");
 
 const struct lesson_text *flow_text(const struct model *model)
 {

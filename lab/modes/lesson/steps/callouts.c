@@ -98,7 +98,7 @@ static void choose_sides(struct plan *plan)
         if (!names_case(plan->placements[i].callout))
             plan->placements[i].side = fallback;
     plan->side = named == 1 || (frame->sides == 1 && !frame->picture->draws_all_cases) ? 0
-                 : named == 2                                                          ? 1
+                 : named == 2 ? 1
                               : OFFSCREEN_ALL_SIDES;
 }
 

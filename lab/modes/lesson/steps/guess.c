@@ -147,10 +147,8 @@ static void click_component(struct model *model, const struct part *component)
 }
 
 /* The field receives the key, so this row only lists it in the help. */
-static bool pass_digit_to_field(struct model *model, const struct key *key)
+static bool pass_digit_to_field(struct model *, const struct key *)
 {
-    (void)model;
-    (void)key;
     return false;
 }
 
@@ -253,15 +251,13 @@ static void focus_field(struct model *model)
         model->asking = flow_open_question(model) ? &guess_field : FIELD_NONE;
 }
 
-static void open_guess(struct model *model, uint64_t unused)
+static void open_guess(struct model *model, uint64_t)
 {
-    (void)unused;
     focus_field(model);
 }
 
-static bool always(const struct model *model)
+static bool always(const struct model *)
 {
-    (void)model;
     return true;
 }
 

@@ -8,7 +8,7 @@
 #include "lab/modes/lesson/flow/prose_words.h"
 #include "lab/modes/lesson/steps/screen.h"
 
-_Static_assert(LESSON_MARKS <= CHOICE_ROWS_MAX, "each component has a row");
+static_assert(LESSON_MARKS <= CHOICE_ROWS_MAX, "each component has a row");
 
 const char *question_unit(const struct model *model, uint32_t index)
 {
@@ -232,10 +232,9 @@ static void next_hint(struct model *model)
     frame_reveal_end(model);
 }
 
-static const char *hint_label(const struct model *model, uint32_t max_scroll)
+static const char *hint_label(const struct model *model, uint32_t)
 {
     uint32_t shown = flow_of(model)->hints_shown;
-    (void)max_scroll;
     return shown == 0                   ? NULL
            : shown == hint_count(model) ? tr(model->language, "hide the hint", "힌트 닫기")
                                         : tr(model->language, "next hint", "다음 힌트");

@@ -159,9 +159,8 @@ static void toggle_presentation(struct model *model)
     model->clear = true;
 }
 
-static const char *presentation_label(const struct model *model, uint32_t max_scroll)
+static const char *presentation_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return lessons_of(model)->is_presenting
                ? tr(model->language, "stop presenting", "발표 모드 끄기")
                : NULL;
@@ -172,9 +171,8 @@ static enum listing presentation_listing(const struct model *model)
     return lessons_of(model)->is_presenting ? ON_LINE : IN_HELP;
 }
 
-static const char *escape_label(const struct model *model, uint32_t max_scroll)
+static const char *escape_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return flow_of(model)->group ? tr(model->language, "leave", "나가기") : NULL;
 }
 

@@ -353,9 +353,8 @@ static void open_embedded(struct model *model, uint64_t index)
     flow_open_embedded(model, (uint32_t)index);
 }
 
-static bool always(const struct model *model)
+static bool always(const struct model *)
 {
-    (void)model;
     return true;
 }
 

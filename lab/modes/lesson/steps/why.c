@@ -120,9 +120,8 @@ static void why_draw(const struct model *model, struct canvas *canvas)
                  canvas->phone && end - used_end >= TAP_ROWS);
 }
 
-static void why_open(struct model *model, uint64_t unused)
+static void why_open(struct model *model, uint64_t)
 {
-    (void)unused;
     model->scroll = 0;
 }
 
@@ -139,15 +138,13 @@ static void step_collision(struct model *model, int delta)
     model->scroll = COLLISION_PAGE;
 }
 
-static bool turns_pages(int delta)
+static bool turns_pages(int)
 {
-    (void)delta;
     return true;
 }
 
-static const char *next_step_key_label(const struct model *model, uint32_t max_scroll)
+static const char *next_step_key_label(const struct model *model, uint32_t)
 {
-    (void)max_scroll;
     return lesson_next_label(model);
 }
 

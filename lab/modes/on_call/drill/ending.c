@@ -92,9 +92,8 @@ static void ending_draw_question(const struct model *model, struct canvas *canva
     button_row_draw(canvas, &button, 1);
 }
 
-static void ending_open_question(struct model *model, uint64_t unused)
+static void ending_open_question(struct model *model, uint64_t)
 {
-    (void)unused;
     model->asking = FIELD_NONE;
     drill_view_of(model)->was_asked = true;
     if (drill_view_of(model)->has_answered)

@@ -70,9 +70,8 @@ static void drill_view_describe_guided(struct console_page *page, const struct m
 /* --- An incident ------------------------------------------------------------------------------ */
 
 static struct page_header drill_view_make_incident_header(const struct model *model,
-                                                          struct drill_page_texts *texts)
+                                                          struct drill_page_texts *)
 {
-    (void)texts;
     return (struct page_header){
         .title = tr(model->language, "On call", "온콜"),
         .note = drill_about(drill_view_of(model)->drill)->title[model->language]};
@@ -100,11 +99,10 @@ static int drill_view_draw_findings(const struct model *model, struct canvas *ca
 }
 
 static void drill_view_describe_incident(struct console_page *page, const struct model *model,
-                                         struct drill_page_texts *texts)
+                                         struct drill_page_texts *)
 {
     const struct drill_view *view = drill_view_of(model);
     const enum language language = model->language;
-    (void)texts;
     page->heading = tr(language, "Where you have looked", "확인한 곳");
     page->short_heading = tr(language, "Checked", "확인한 곳");
 
@@ -120,9 +118,8 @@ static void drill_view_describe_incident(struct console_page *page, const struct
 /* --- An advanced incident --------------------------------------------------------------------- */
 
 static void drill_view_describe_advanced(struct console_page *page, const struct model *model,
-                                         struct drill_page_texts *texts)
+                                         struct drill_page_texts *)
 {
-    (void)texts;
     advanced_complete_page(page, model);
     if (model->screen != &drill_screen)
         return;

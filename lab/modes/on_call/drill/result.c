@@ -93,10 +93,9 @@ const char *drill_result_get_code(const struct model *model)
     return view->runbook.steps[view->selected_step].code[model->language];
 }
 
-static void drill_result_open(struct model *model, uint64_t unused)
+static void drill_result_open(struct model *model, uint64_t)
 {
     struct drill_view *view = drill_view_of(model);
-    (void)unused;
     view->selected_step = 0;
     drill_result_load_runbook(view);
     if (*drill_get_summary(view->drill))

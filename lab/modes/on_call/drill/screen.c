@@ -306,10 +306,9 @@ static bool drill_view_holds(struct model *model)
 }
 
 /* Esc first clears the line or cancels a question. Returns false if it should leave. */
-static bool drill_view_press_escape(struct model *model, const struct key *key)
+static bool drill_view_press_escape(struct model *model, const struct key *)
 {
     struct drill_view *view = drill_view_of(model);
-    (void)key;
     if (model->field.used || view->picker.first_choice) {
         field_clear(&model->field);
         view->picker.first_choice = 0;

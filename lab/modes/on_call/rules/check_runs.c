@@ -153,9 +153,8 @@ static void check_page_delay(const struct seed_check *seed_check)
 
 /* --- The signs -------------------------------------------------------------------------------- */
 
-static void append_command_output(void *user, int variant, const char *text)
+static void append_command_output(void *user, int, const char *text)
 {
-    (void)variant;
     text_add(user, text);
 }
 

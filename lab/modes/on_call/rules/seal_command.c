@@ -91,9 +91,8 @@ static bool load_bare_world(const char *path, struct incident_files *files, enum
     return true;
 }
 
-static void report_line(void *user, const char *line)
+static void report_line(void *, const char *line)
 {
-    (void)user;
     fprintf(stderr, "%s\n", PRINTABLE(line));
 }
 

@@ -98,7 +98,7 @@ void talk_describe(const struct model *model, struct text *to)
     for (uint32_t i = 0; twins_exist(model) && i < session_variants(model->session); i++) {
         const struct impact impact = comparison_get_impact(model, i);
         text_printf(to, "\n%c %s: ", " *"[i == twins_focus(model)],
-                    session_variant(model->session, i) -> name);
+                    session_variant(model->session, i)->name);
         impact_append_line(to, &impact, model->language);
     }
 }

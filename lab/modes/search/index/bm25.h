@@ -11,7 +11,7 @@ struct bm25_index {
     struct bm25_posting {
         uint32_t token, document;
         float frequency;
-    } * postings;
+    } *postings;
     size_t count, capacity;
     float lengths[BM25_DOCUMENTS];
     uint32_t document_count;

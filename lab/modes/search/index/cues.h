@@ -9,7 +9,6 @@
 #ifndef LAB_MODES_SEARCH_INDEX_CUES_H
 #define LAB_MODES_SEARCH_INDEX_CUES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -71,10 +71,8 @@ static void discount_token(void *user, struct token token)
             rest->idfs[i] = 0;
 }
 
-static void discount_text(void *user, const char *text, float weight, bool is_sentence)
+static void discount_text(void *user, const char *text, float, bool)
 {
-    (void)weight;
-    (void)is_sentence;
     tokens_visit(text, strlen(text), discount_token, user);
 }
 

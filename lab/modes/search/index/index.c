@@ -12,8 +12,8 @@
 #include "lab/modes/search/index/corpus.h"
 #include "lab/base/paths/address.h"
 
-_Static_assert(HOME_LESSONS <= 64, "a set of lessons fits into 64 bits");
-_Static_assert(HOME_LESSONS + EXPERIMENTS_BUILT_IN_MAX <= BM25_DOCUMENTS, "all subjects fit");
+static_assert(HOME_LESSONS <= 64, "a set of lessons fits into 64 bits");
+static_assert(HOME_LESSONS + EXPERIMENTS_BUILT_IN_MAX <= BM25_DOCUMENTS, "all subjects fit");
 
 struct index_writer {
     const struct thesaurus *thesaurus;
@@ -252,10 +252,9 @@ static void index_add_token(void *user, struct token token)
     bm25_add_token(writer->index, writer->document, token.hash, writer->weight);
 }
 
-static void index_add_text(void *user, const char *text, float weight, bool is_sentence)
+static void index_add_text(void *user, const char *text, float weight, bool)
 {
     struct index_writer *writer = user;
-    (void)is_sentence;
     writer->weight = weight;
     tokens_visit(text, strlen(text), index_add_token, writer);
 

@@ -6,8 +6,6 @@
 #ifndef LAB_MODES_SEARCH_INDEX_MATCH_H
 #define LAB_MODES_SEARCH_INDEX_MATCH_H
 
-#include <stdbool.h>
-
 /* Counts the occurrences of a phrase.  The text may be NULL. */
 unsigned match_count(const char *text, const char *phrase);
 /* Returns true if the phrase is the entire text. */

@@ -7,8 +7,6 @@
 #ifndef LAB_MODES_SEARCH_INDEX_MEANINGS_H
 #define LAB_MODES_SEARCH_INDEX_MEANINGS_H
 
-#include <stdbool.h>
-
 #include "lab/modes/search/index/cues.h"
 
 #define MEANINGS_MAX 64 /* Later ones are ignored, so a set of them fits into 64 bits. */

@@ -8,7 +8,6 @@
 #ifndef LAB_MODES_SEARCH_INDEX_TOKENS_H
 #define LAB_MODES_SEARCH_INDEX_TOKENS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

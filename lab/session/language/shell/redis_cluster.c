@@ -29,9 +29,8 @@ static void create_if_confirmed(struct job *job)
         job_print(job, "", NULL, NULL);
 }
 
-static bool have_nodes_joined(const struct world *world, uint32_t unused)
+static bool have_nodes_joined(const struct world *world, uint32_t)
 {
-    (void)unused;
     return !cluster_is_gossiping(world);
 }
 

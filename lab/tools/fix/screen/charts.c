@@ -37,8 +37,8 @@ static int64_t fix_series_get_rate(const struct fix_series *series, int index)
     return rate + (rate == 0 && sum > 0);
 }
 
-static struct panel_sample fix_series_read(const struct panel_run *run,
-                                           const struct panel_chart *chart, uint32_t index)
+static struct panel_sample fix_series_read(const struct panel_run *run, const struct panel_chart *,
+                                           uint32_t index)
 {
     const struct fix_series *series = run->samples;
     const uint64_t time_ns = series->end_ns / FIX_CHART_POINTS * (index + 1);
@@ -46,7 +46,6 @@ static struct panel_sample fix_series_read(const struct panel_run *run,
     /* Light traffic has gaps and dips of its own, which are no outage. */
     const bool is_low = fix_series_is_low(series, (int)index) && time_ns > run->baseline_ns &&
                         !impact_is_zero(&series->row->impact);
-    (void)chart;
     return (struct panel_sample){.time_ns = time_ns,
                                  .value = rate,
                                  .limit = series->top,

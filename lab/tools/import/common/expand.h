@@ -5,7 +5,6 @@
 #ifndef LAB_TOOLS_IMPORT_COMMON_EXPAND_H
 #define LAB_TOOLS_IMPORT_COMMON_EXPAND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct variable {

@@ -9,8 +9,8 @@
 
 #define SENTENCE_BYTES 600
 
-static const char *const assumption_prefixes[LANGUAGES] = {
-    [LANGUAGE_EN] = "# Assumed: ", [LANGUAGE_KO] = "# 가정: "};
+static const char *const assumption_prefixes[LANGUAGES] = {[LANGUAGE_EN] = "# Assumed: ",
+                                                           [LANGUAGE_KO] = "# 가정: "};
 
 const char *import_short_path(const struct import *import, const char *path)
 {

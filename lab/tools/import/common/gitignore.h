@@ -2,7 +2,6 @@
 #ifndef LAB_TOOLS_IMPORT_COMMON_GITIGNORE_H
 #define LAB_TOOLS_IMPORT_COMMON_GITIGNORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,9 +5,8 @@
 #include "lab/base/errors.h"
 #include "lab/tools/import/common/project.h"
 
-bool unknown_is(const struct import *import)
+bool unknown_is(const struct import *)
 {
-    (void)import;
     return true;
 }
 

@@ -3,8 +3,6 @@
 #ifndef LAB_TOOLS_LIMIT_SCREEN_CONNECTION_LIMIT_H
 #define LAB_TOOLS_LIMIT_SCREEN_CONNECTION_LIMIT_H
 
-#include <stdbool.h>
-
 #include "lab/tools/limit/step.h"
 
 /* Raises each connection limit among the changes to its ceiling.  Returns true if there was one. */

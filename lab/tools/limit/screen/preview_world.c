@@ -15,10 +15,8 @@
 /* The run is limited, because an overloaded world grows without bound. */
 #define PREVIEW_MAX_RUN_NS (60 * SECOND_NS)
 
-static bool never_hidden(void *user, const char *metric)
+static bool never_hidden(void *, const char *)
 {
-    (void)user;
-    (void)metric;
     return false;
 }
 

@@ -5,8 +5,6 @@
 #ifndef LAB_TOOLS_LIMIT_SCREEN_SATURATION_H
 #define LAB_TOOLS_LIMIT_SCREEN_SATURATION_H
 
-#include <stdbool.h>
-
 #include "lab/tools/limit/screen/bottleneck_rounds.h"
 #include "sim/engine/resource.h"
 

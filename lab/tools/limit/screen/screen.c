@@ -164,17 +164,14 @@ static const struct action guess_keys[] = {
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = go_back},
     {0}};
 
-static bool is_load_guess(void *user, const char *text)
+static bool is_load_guess(void *, const char *text)
 {
     int64_t number;
-    (void)user;
     return limit_guesses_parse_load(text, &number);
 }
 
-static bool split_author_name(const struct model *model, struct chat_line *line,
-                              struct text *reason)
+static bool split_author_name(const struct model *, struct chat_line *line, struct text *)
 {
-    (void)model, (void)reason;
     chat_split_leading_name(line, is_load_guess, NULL);
     return true;
 }

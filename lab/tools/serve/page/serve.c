@@ -6,43 +6,35 @@
 
 #include "lab/base/errors.h"
 
-struct serve *serve_open(struct session *session, const struct serve_options *options,
-                         struct error *error)
+struct serve *serve_open(struct session *, const struct serve_options *, struct error *error)
 {
-    (void)session, (void)options;
     error_set(error, ERROR_NO_SOCKETS, 0, strerror(ENOSYS));
     return NULL;
 }
 
-void serve_close(struct serve *serve)
+void serve_close(struct serve *)
 {
-    (void)serve;
 }
 
-void serve_handle_output(struct serve *serve, const struct external_app_output *output)
+void serve_handle_output(struct serve *, const struct external_app_output *)
 {
-    (void)serve, (void)output;
 }
 
-int serve_descriptor(const struct serve *serve)
+int serve_descriptor(const struct serve *)
 {
-    (void)serve;
     return -1;
 }
 
-bool serve_turn(struct serve *serve)
+bool serve_turn(struct serve *)
 {
-    (void)serve;
     return false;
 }
 
-void serve_set_paused(struct serve *serve, bool paused)
+void serve_set_paused(struct serve *, bool)
 {
-    (void)serve, (void)paused;
 }
 
-struct serve_half_open serve_half_open(const struct serve *serve)
+struct serve_half_open serve_half_open(const struct serve *)
 {
-    (void)serve;
     return (struct serve_half_open){0};
 }

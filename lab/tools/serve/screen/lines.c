@@ -57,9 +57,8 @@ static void on_external_app_output(void *user, const struct external_app_output 
         serve_handle_output(service->serve, output);
 }
 
-static void on_serve_event(void *user, const char *message)
+static void on_serve_event(void *, const char *message)
 {
-    (void)user;
     print_line(message);
 }
 

@@ -13,10 +13,9 @@
 #include "lab/tools/serve/serve.h"
 
 /* Opens the ports or, if they are already open, shows the app's screen. */
-static bool press_serve(struct model *model, const struct key *key)
+static bool press_serve(struct model *model, const struct key *)
 {
     const struct part *app = look_part_id(&model->look, serving_app(model));
-    (void)key;
     if (!model->session)
         return false;
     if (!model->ports_open)
@@ -74,9 +73,8 @@ static void trace_selected_key(struct model *model)
 }
 
 /* Esc dismisses the list of lost keys. */
-static bool dismiss_served_result(struct model *model, const struct key *key)
+static bool dismiss_served_result(struct model *model, const struct key *)
 {
-    (void)key;
     if (serving_stage(model) != SERVING_RECOVERED)
         return false;
     serving_of(model)->fault_ns = 0;

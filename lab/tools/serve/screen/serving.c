@@ -78,10 +78,9 @@ uint32_t serving_key_count(const struct model *model)
 }
 
 /* The fault keys act on the selection, which starts as the Redis that the app uses. */
-void serving_show(struct model *model, uint64_t unused)
+void serving_show(struct model *model, uint64_t)
 {
     const struct part *redis = serving_redis(model);
-    (void)unused;
     if (redis)
         snprintf(model->selected, sizeof model->selected, "%s", redis->name);
     model->row = 0;

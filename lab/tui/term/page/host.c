@@ -32,9 +32,8 @@ void host_copy(const char *text)
 }
 
 /* The page has no selection mode, because the user copies with a click instead. */
-void host_mouse(bool is_selecting)
+void host_mouse(bool)
 {
-    (void)is_selecting;
 }
 
 /* This is a private OSC sequence, which page/main/terminal.js handles. */

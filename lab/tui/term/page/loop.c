@@ -82,9 +82,8 @@ static void on_key(void *user, const struct key *key)
         loop_stop(loop, INTERRUPTED_STATUS);
 }
 
-static void discard_key(void *user, const struct key *key)
+static void discard_key(void *, const struct key *)
 {
-    (void)user, (void)key;
 }
 
 void loop_drop_keys(struct loop *loop)
@@ -175,18 +174,16 @@ void loop_want_ticks(struct loop *loop, bool wanted)
 
 /* The browser build has no descriptors to watch and no external editor that changes files. */
 
-void loop_watch_descriptor(struct loop *loop, int descriptor, void (*readable)(void *user))
+void loop_watch_descriptor(struct loop *, int, void (*readable)(void *user))
 {
-    (void)loop, (void)descriptor, (void)readable;
+    (void)readable;
 }
 
-bool loop_watch_file(struct loop *loop, const char *path)
+bool loop_watch_file(struct loop *, const char *)
 {
-    (void)loop, (void)path;
     return false;
 }
 
-void loop_unwatch_file(struct loop *loop, const char *path)
+void loop_unwatch_file(struct loop *, const char *)
 {
-    (void)loop, (void)path;
 }

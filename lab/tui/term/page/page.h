@@ -2,7 +2,6 @@
 #ifndef LAB_TUI_TERM_PAGE_PAGE_H
 #define LAB_TUI_TERM_PAGE_PAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -84,9 +84,8 @@ enum screen_error screen_open(const struct screen_options *options)
     return SCREEN_OPENED;
 }
 
-void screen_error_text(enum screen_error error, enum language language, char *to, size_t bytes)
+void screen_error_text(enum screen_error, enum language language, char *to, size_t bytes)
 {
-    (void)error;
     snprintf(to, bytes, "%s",
              tr(language, "not enough memory to draw the screen; close other tabs",
                 "메모리가 부족해 화면을 그릴 수 없습니다. 다른 탭을 닫아 보세요"));

@@ -39,20 +39,18 @@ static void assert_checklists(const struct advice *advice, const char *expected)
     assert_string_equal(names, expected);
 }
 
-static void a_required_checklist_comes_first_and_only_once(void **state)
+static void a_required_checklist_comes_first_and_only_once(void **)
 {
     struct advice advice = read_blocks("compose-aof,redis-fsync-always");
-    (void)state;
     assert_checklists(&advice, "compose-check compose-backup compose-aof redis-fsync-always ");
     assert_false(advice_add_blocks(&advice, "missing", &(struct error){0}));
     assert_int_equal(advice.count, 0);
 }
 
-static void every_block_is_valid_and_no_sentence_is_cut(void **state)
+static void every_block_is_valid_and_no_sentence_is_cut(void **)
 {
     char folder[FILE_SYSTEM_PATH_BYTES];
     uint32_t count;
-    (void)state;
     assert_true(advice_append_folder(&TEXT_CLEARED(folder)));
     char **names = folder_names(folder, &count);
     assert_true(count > 0);
@@ -72,14 +70,13 @@ static void every_block_is_valid_and_no_sentence_is_cut(void **state)
     folder_names_free(names, count);
 }
 
-static void exports_and_meeting_notes_have_a_fence_and_conditions_for_each_step(void **state)
+static void exports_and_meeting_notes_have_a_fence_and_conditions_for_each_step(void **)
 {
     static struct conclusion conclusion;
     struct advice advice = read_blocks("compose-aof");
     char *text;
     size_t bytes;
     FILE *file = open_memstream(&text, &bytes);
-    (void)state;
 
     advice_write_markdown(file, &advice, LANGUAGE_EN);
     conclusion_set_settings(&conclusion, "AOF", &advice, LANGUAGE_EN);
@@ -94,22 +91,20 @@ static void exports_and_meeting_notes_have_a_fence_and_conditions_for_each_step(
     advice_release(&advice);
 }
 
-static void the_longest_recommendation_fits_a_meetings_notes(void **state)
+static void the_longest_recommendation_fits_a_meetings_notes(void **)
 {
     static struct conclusion conclusion;
     struct advice advice = read_blocks("redis-replica,sentinel-monitor,spring-sentinel-failover");
-    (void)state;
     conclusion_set_settings(&conclusion, "Sentinel", &advice, LANGUAGE_KO);
     assert_non_null(strstr(conclusion.settings, "read-from"));
     advice_release(&advice);
 }
 
-static void a_later_link_replaces_one_that_starts_with_the_same_block(void **state)
+static void a_later_link_replaces_one_that_starts_with_the_same_block(void **)
 {
     static const char *const text[] = {"Redis", "Redis"};
     struct advice advice = {0};
     struct error error;
-    (void)state;
     assert_true(advice_add_link(&advice, text, "redis-replica", &error));
     assert_true(advice_add_link(&advice, text, "keepalived", &error));
     assert_true(advice_add_link(&advice, text, "redis-replica,sentinel-monitor", &error));
@@ -133,14 +128,13 @@ static struct advice read_runbook(struct block *fences, uint32_t count)
     return runbook;
 }
 
-static void a_runbook_that_includes_steps_of_a_checklist_gets_all_of_it(void **state)
+static void a_runbook_that_includes_steps_of_a_checklist_gets_all_of_it(void **)
 {
     struct block fence = {
         .kind = BLOCK_CODE,
         .info = (char[]){"sh On the host"},
         .words = (char[]){"date\ninclude compose-aof 1\ninclude compose-aof 2\nuptime"}};
     struct advice runbook = read_runbook(&fence, 1);
-    (void)state;
     assert_checklists(&runbook, "compose-check compose-backup compose-aof ");
     assert_string_equal(runbook.steps[0].place[LANGUAGE_EN], "On the host");
     assert_string_equal(runbook.steps[0].code[LANGUAGE_EN], "date\n");
@@ -148,9 +142,8 @@ static void a_runbook_that_includes_steps_of_a_checklist_gets_all_of_it(void **s
     advice_release(&runbook);
 }
 
-static void a_runbook_uses_the_parameters_of_every_include_line(void **state)
+static void a_runbook_uses_the_parameters_of_every_include_line(void **)
 {
-    (void)state;
     static struct {
         char first[96], second[96];
         const char *code;

@@ -32,9 +32,8 @@ static const struct news *next_event(struct lab *lab)
 
 /* Steps through a failover, in which the Sentinels agree and then the replica becomes the
  * master. */
-static void next_event_stops_at_the_failover(void **state)
+static void next_event_stops_at_the_failover(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, "redis-sentinel");
     assert_true(model_command(&lab->model, "run 10s"));
     pass_all(lab);
@@ -56,9 +55,8 @@ static void next_event_stops_at_the_failover(void **state)
 
 /* Every listed event has text in both languages with the same names, and an unlisted event has
  * no roles. */
-static void each_listed_event_has_a_description(void **state)
+static void each_listed_event_has_a_description(void **)
 {
-    (void)state;
     for (unsigned type = TRACE_NONE + 1; type < TRACE_COUNT; type++) {
         unsigned roles = trace_roles(type);
         char descriptions[LANGUAGES][160];

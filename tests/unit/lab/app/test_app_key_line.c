@@ -133,9 +133,8 @@ static void run_tour(struct every_screen *shared, enum language language, int ro
     close_lab(lab);
 }
 
-static void listed_keys_work_in_every_lesson(void **state)
+static void listed_keys_work_in_every_lesson(void **)
 {
-    (void)state;
     struct every_screen *shared = every_screen_open();
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count && i < max_lessons; i++) {
@@ -149,26 +148,23 @@ static void listed_keys_work_in_every_lesson(void **state)
     every_screen_close(shared);
 }
 
-static void listed_keys_work_in_the_sandbox(void **state)
+static void listed_keys_work_in_the_sandbox(void **)
 {
-    (void)state;
     struct every_screen *shared = every_screen_open();
     run_tour(shared, LANGUAGE_EN, 24, 80, "s");
     run_tour(shared, LANGUAGE_KO, 23, 80, "s2 ");
     every_screen_close(shared);
 }
 
-static void listed_keys_work_in_a_brief(void **state)
+static void listed_keys_work_in_a_brief(void **)
 {
-    (void)state;
     struct every_screen *shared = every_screen_open();
     run_tour(shared, LANGUAGE_KO, 23, 80, "dj");
     every_screen_close(shared);
 }
 
-static void listed_keys_work_in_a_meeting(void **state)
+static void listed_keys_work_in_a_meeting(void **)
 {
-    (void)state;
     struct every_screen *shared = every_screen_open();
     run_tour(shared, LANGUAGE_EN, 23, 80, "g");
     every_screen_close(shared);

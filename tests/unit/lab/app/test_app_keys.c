@@ -20,9 +20,8 @@ static void skip_to_guess(struct lab *lab, uint32_t act)
     assert_true(flow_open_question(&lab->model));
 }
 
-static void the_prompt_can_be_opened_over_a_report(void **state)
+static void the_prompt_can_be_opened_over_a_report(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     assert_true(model_command(&lab->model, "show cache"));
@@ -37,9 +36,8 @@ static void the_prompt_can_be_opened_over_a_report(void **state)
     close_lab(lab);
 }
 
-static void a_message_lasts_until_the_next_key(void **state)
+static void a_message_lasts_until_the_next_key(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     press(lab, KEY_CODE_LEFT);
@@ -49,9 +47,8 @@ static void a_message_lasts_until_the_next_key(void **state)
     close_lab(lab);
 }
 
-static void each_question_has_its_own_hint(void **state)
+static void each_question_has_its_own_hint(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     char before[32] = "", hint[sizeof before];
     open_lesson_at_guess(lab, lesson_numbered(lab, 7));
@@ -67,9 +64,8 @@ static void each_question_has_its_own_hint(void **state)
     close_lab(lab);
 }
 
-static void plus_ends_slow_motion(void **state)
+static void plus_ends_slow_motion(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     assert_true(model_command(&lab->model, "run 3s"));
@@ -87,9 +83,8 @@ static void plus_ends_slow_motion(void **state)
     close_lab(lab);
 }
 
-static void home_and_end_work_in_every_list(void **state)
+static void home_and_end_work_in_every_list(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_END);
     assert_int_equal(home_of(&lab->model)->cursor, HOME_ALL_QUESTIONS);
@@ -106,9 +101,8 @@ static void home_and_end_work_in_every_list(void **state)
 }
 
 /* The search for the next event must end in a world where nothing happens. */
-static void the_search_for_the_next_event_ends_in_a_quiet_world(void **state)
+static void the_search_for_the_next_event_ends_in_a_quiet_world(void **)
 {
-    (void)state;
     static const char script[] = "machine a\nadd store s on a save=\"\"\nmachine b\n"
                                  "add client c on b to=s op=set rate=1000/s\n";
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -122,9 +116,8 @@ static void the_search_for_the_next_event_ends_in_a_quiet_world(void **state)
 }
 
 /* With several players at one keyboard, the earlier guess stays visible after Tab. */
-static void a_typed_guess_stays_visible_after_tab(void **state)
+static void a_typed_guess_stays_visible_after_tab(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
     press(lab, KEY_CODE_TAB);
@@ -136,9 +129,8 @@ static void a_typed_guess_stays_visible_after_tab(void **state)
     close_lab(lab);
 }
 
-static void p_leaves_only_the_result_and_the_picture(void **state)
+static void p_leaves_only_the_result_and_the_picture(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
     type(lab, "100");

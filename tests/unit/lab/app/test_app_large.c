@@ -48,9 +48,8 @@ static int64_t value_at(const struct track *track, uint64_t time_ns)
     return value;
 }
 
-static void a_counter_is_shown_as_a_rate(void **state)
+static void a_counter_is_shown_as_a_rate(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 40, 120);
     command(lab, "run 10s");
     struct track acked = find_track(lab, "orders", "acked");
@@ -64,9 +63,8 @@ static void a_counter_is_shown_as_a_rate(void **state)
     close_lab(lab);
 }
 
-static void the_screen_shows_what_a_fault_changed(void **state)
+static void the_screen_shows_what_a_fault_changed(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
     command(lab, "run 10s");
     assert_hides(lab, " 0/s now");
@@ -79,9 +77,8 @@ static void the_screen_shows_what_a_fault_changed(void **state)
 
 /* After a rewind, the history ends at that time. Running on either restores the old future or
  * records a new one. */
-static void the_history_follows_a_rewind(void **state)
+static void the_history_follows_a_rewind(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
     command(lab, "run 10s");
     command(lab, "kill cache");
@@ -103,9 +100,8 @@ static void the_history_follows_a_rewind(void **state)
     close_lab(lab);
 }
 
-static void each_variant_has_its_own_history(void **state)
+static void each_variant_has_its_own_history(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
     command(lab, "run 10s");
     command(lab, "variant a");
@@ -175,9 +171,8 @@ static void check_sizes(struct lab *lab, int max_empty_percent)
                  lab->model.screen->name);
 }
 
-static void the_first_lesson_uses_the_available_space(void **state)
+static void the_first_lesson_uses_the_available_space(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         check_sizes(lab, 15);
@@ -197,9 +192,8 @@ static void the_first_lesson_uses_the_available_space(void **state)
     }
 }
 
-static void the_result_is_one_line_on_the_largest_screen(void **state)
+static void the_result_is_one_line_on_the_largest_screen(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
     resize_screen(lab, 60, 200);

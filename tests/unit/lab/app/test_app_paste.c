@@ -31,9 +31,8 @@ static void run_pasted_lines(struct lab *lab)
             continue;
 }
 
-static void a_paste_outside_a_field_is_ignored(void **state)
+static void a_paste_outside_a_field_is_ignored(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     static const char message[] = "Hi, quick question\rL sg12\rrm -r important\r\033[Bq";
     paste(lab, message);
@@ -52,9 +51,8 @@ static void a_paste_outside_a_field_is_ignored(void **state)
     close_lab(lab);
 }
 
-static void a_paste_at_the_prompt_runs_as_commands(void **state)
+static void a_paste_at_the_prompt_runs_as_commands(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     type(lab, ":");
@@ -70,9 +68,8 @@ static void a_paste_at_the_prompt_runs_as_commands(void **state)
     close_lab(lab);
 }
 
-static void a_rejected_line_stops_the_following_lines(void **state)
+static void a_rejected_line_stops_the_following_lines(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     type(lab, ":");
@@ -89,9 +86,8 @@ static void a_rejected_line_stops_the_following_lines(void **state)
     close_lab(lab);
 }
 
-static void an_overlong_line_is_reported_and_not_executed(void **state)
+static void an_overlong_line_is_reported_and_not_executed(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     char line[FIELD_BYTES + 100];
     memset(line, 'x', sizeof line);
@@ -106,9 +102,8 @@ static void an_overlong_line_is_reported_and_not_executed(void **state)
     close_lab(lab);
 }
 
-static void a_paste_into_a_field_is_text(void **state)
+static void a_paste_into_a_field_is_text(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "/");
     assert_int_equal(lab->model.asking, FIELD_SEARCH);
@@ -118,9 +113,8 @@ static void a_paste_into_a_field_is_text(void **state)
     close_lab(lab);
 }
 
-static void a_paste_that_overflows_a_field_is_reported(void **state)
+static void a_paste_that_overflows_a_field_is_reported(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     char text[2 * FIELD_BYTES] = "";
     memset(text, 'x', sizeof text - 1);
@@ -131,9 +125,8 @@ static void a_paste_that_overflows_a_field_is_reported(void **state)
     close_lab(lab);
 }
 
-static void a_paste_past_the_limit_runs_nothing(void **state)
+static void a_paste_past_the_limit_runs_nothing(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     static char text[PASTE_BYTES + 2];
     strcpy(text, "kill cache");
@@ -146,9 +139,8 @@ static void a_paste_past_the_limit_runs_nothing(void **state)
     close_lab(lab);
 }
 
-static void no_line_runs_after_quit(void **state)
+static void no_line_runs_after_quit(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     type(lab, ":");
@@ -167,9 +159,8 @@ static void count_layout(void *user, const struct key *key)
     update_key(user, key);
 }
 
-static void typed_text_needs_no_rendering(void **state)
+static void typed_text_needs_no_rendering(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     static const char burst[] = ":kill cachj\177e\033[200~ and more\033[201~", scroll[] = "?jk";
     struct keys keys = {.count = 0};

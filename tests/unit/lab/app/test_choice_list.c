@@ -8,9 +8,8 @@ static struct choice_list list;
 static unsigned checked_mask, confirm_count;
 static int area_rows;
 
-static void describe_row(const struct model *model, int index, struct choice_row *row)
+static void describe_row(const struct model *, int index, struct choice_row *row)
 {
-    (void)model;
     struct text label = TEXT(row->label);
     text_printf(&label, "Row %c", 'A' + index);
     if (index == 1)
@@ -19,28 +18,24 @@ static void describe_row(const struct model *model, int index, struct choice_row
     row->is_checked = checked_mask >> index & 1;
 }
 
-static void select_row(struct model *model, int index)
+static void select_row(struct model *, int index)
 {
-    (void)model;
     assert_int_not_equal(index, list.selected);
     list.selected = index;
 }
 
-static void toggle_row(struct model *model, int index)
+static void toggle_row(struct model *, int index)
 {
-    (void)model;
     checked_mask ^= 1u << index;
 }
 
-static void confirm_row(struct model *model)
+static void confirm_row(struct model *)
 {
-    (void)model;
     confirm_count++;
 }
 
-static bool get_choices(const struct model *model, struct choice_list *to)
+static bool get_choices(const struct model *, struct choice_list *to)
 {
-    (void)model;
     *to = list;
     return true;
 }
@@ -69,9 +64,8 @@ static struct lab *open_list(int count, int columns, int rows)
     return lab;
 }
 
-static void the_selection_stays_within_the_list(void **state)
+static void the_selection_stays_within_the_list(void **)
 {
-    (void)state;
     struct lab *lab = open_list(3, 80, 10);
     type(lab, "4");
     assert_int_equal(list.selected, CHOICE_NONE);
@@ -90,9 +84,8 @@ static void the_selection_stays_within_the_list(void **state)
     close_lab(lab);
 }
 
-static void a_click_selects_toggles_or_confirms_as_the_list_says(void **state)
+static void a_click_selects_toggles_or_confirms_as_the_list_says(void **)
 {
-    (void)state;
     struct lab *lab = open_list(3, 80, 10);
     page_click_on(lab, "Row C");
     assert_int_equal(list.selected, 2);
@@ -115,9 +108,8 @@ static void a_click_selects_toggles_or_confirms_as_the_list_says(void **state)
     close_lab(lab);
 }
 
-static void the_selected_row_is_visible_in_any_area(void **state)
+static void the_selected_row_is_visible_in_any_area(void **)
 {
-    (void)state;
     struct lab *lab = open_list(12, 80, 0);
     for (int columns = PHONE_COLUMNS; columns <= 80; columns += 40)
         for (area_rows = 1; area_rows < PHONE_ROWS - 2; area_rows++)
@@ -136,9 +128,8 @@ static void the_selected_row_is_visible_in_any_area(void **state)
     close_lab(lab);
 }
 
-static void a_finger_reaches_every_row_and_turns_pages_without_confirming(void **state)
+static void a_finger_reaches_every_row_and_turns_pages_without_confirming(void **)
 {
-    (void)state;
     struct lab *lab = open_list(12, PHONE_COLUMNS, 14);
     list.click_confirms = true;
     page_assert_nothing_cut(lab);
@@ -156,9 +147,8 @@ static void a_finger_reaches_every_row_and_turns_pages_without_confirming(void *
     close_lab(lab);
 }
 
-static void a_question_cuts_its_picture_before_its_choices(void **state)
+static void a_question_cuts_its_picture_before_its_choices(void **)
 {
-    (void)state;
     struct lab *lab = open_list(4, PHONE_COLUMNS, 0);
     const struct question_box box = {.question = "Which row is it?",
                                      .compact_picture_rows = 12,
@@ -175,9 +165,8 @@ static void a_question_cuts_its_picture_before_its_choices(void **state)
     close_lab(lab);
 }
 
-static void the_result_line_has_one_form_for_each_verdict(void **state)
+static void the_result_line_has_one_form_for_each_verdict(void **)
 {
-    (void)state;
     static const struct {
         struct guess_result result;
         const char *line;

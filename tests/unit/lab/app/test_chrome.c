@@ -9,38 +9,31 @@ static char pressed;
 static uint64_t seek_target_ns;
 static unsigned seek_count;
 
-static bool record_key(struct model *model, const struct key *key)
+static bool record_key(struct model *, const struct key *key)
 {
-    (void)model;
     pressed = (char)key->letter;
     return true;
 }
 
-static bool never(const struct model *model)
+static bool never(const struct model *)
 {
-    (void)model;
     return false;
 }
 
-static void record_seek(struct model *model, uint64_t time_ns)
+static void record_seek(struct model *, uint64_t time_ns)
 {
-    (void)model;
     seek_target_ns = time_ns;
     seek_count++;
 }
 
-static void draw(const struct model *model, struct canvas *canvas)
+static void draw(const struct model *, struct canvas *canvas)
 {
-    (void)model;
     ui_text(canvas, 0, 0, 0, STYLE_STRONG, "title");
     for (int second = 0; second <= 30; second++)
         canvas_spot(canvas, 2, second, 1, 1, (struct spot){SPOT_TIME, second * 1000});
 }
 
-#define KEY(label, words, ...)                                                                     \
-    {                                                                                              \
-        label, ON_LINE, {words, words}, .act = record_key, __VA_ARGS__                             \
-    }
+#define KEY(label, words, ...) {label, ON_LINE, {words, words}, .act = record_key, __VA_ARGS__}
 
 static const struct action keys[] = {KEY("<-", "back, forward", .shown = "←→", .group = KEYS_TIME),
                                      {"->", UNLISTED, .act = record_key},
@@ -77,9 +70,8 @@ static void run_line(struct lab *lab, const char *line)
     press(lab, KEY_CODE_ENTER);
 }
 
-static void the_key_bar_has_five_keys_and_ends_with_help(void **state)
+static void the_key_bar_has_five_keys_and_ends_with_help(void **)
 {
-    (void)state;
     struct lab *lab = open_page(120, 40);
     assert_non_null(
         strstr(page_row(lab, -1), "←→ back, forward   a alpha   b beta   c gamma   Esc home "));
@@ -93,9 +85,8 @@ static void the_key_bar_has_five_keys_and_ends_with_help(void **state)
     close_lab(lab);
 }
 
-static void help_groups_the_keys_that_work_and_blanks_the_screen(void **state)
+static void help_groups_the_keys_that_work_and_blanks_the_screen(void **)
 {
-    (void)state;
     struct lab *lab = open_page(120, 40);
     type(lab, "?");
     assert_int_equal(page_find(lab, "Shift-R").column, page_find(lab, "Time ─").column);
@@ -112,9 +103,8 @@ static void help_groups_the_keys_that_work_and_blanks_the_screen(void **state)
     close_lab(lab);
 }
 
-static void help_scrolls_to_its_end_on_small_screens(void **state)
+static void help_scrolls_to_its_end_on_small_screens(void **)
 {
-    (void)state;
     struct lab *lab = open_page(80, 23);
     screen_enter(&lab->model, "events", 0); /* It has a status bar. */
     for (int i = 0; i < 4; i++) {
@@ -129,9 +119,8 @@ static void help_scrolls_to_its_end_on_small_screens(void **state)
     close_lab(lab);
 }
 
-static void an_error_appears_above_the_prompt_and_the_keys(void **state)
+static void an_error_appears_above_the_prompt_and_the_keys(void **)
 {
-    (void)state;
     struct lab *lab = open_page(40, 33);
     type(lab, "u");
     assert_string_equal(lab->model.message, "");
@@ -144,9 +133,8 @@ static void an_error_appears_above_the_prompt_and_the_keys(void **state)
     close_lab(lab);
 }
 
-static void long_output_opens_a_scrolling_overlay(void **state)
+static void long_output_opens_a_scrolling_overlay(void **)
 {
-    (void)state;
     struct lab *lab = open_page(120, 40);
     run_line(lab, ":show cache");
     assert_shows(lab, "╭─ show cache ─");
@@ -157,9 +145,8 @@ static void long_output_opens_a_scrolling_overlay(void **state)
     close_lab(lab);
 }
 
-static void a_click_on_the_timeline_seeks(void **state)
+static void a_click_on_the_timeline_seeks(void **)
 {
-    (void)state;
     struct lab *lab = open_page(80, 24);
     page_click(lab, 2, 12);
     assert_int_equal(seek_target_ns, 12 * SECOND_NS);
@@ -182,9 +169,8 @@ static struct lab *open_and_press(int row, int column)
     return lab;
 }
 
-static void a_drag_seeks_once_per_frame_and_stops_at_the_ends(void **state)
+static void a_drag_seeks_once_per_frame_and_stops_at_the_ends(void **)
 {
-    (void)state;
     struct lab *lab = open_and_press(2, 5);
     for (int column = 6; column <= 20; column++)
         send_mouse(lab, KEY_CODE_MOTION, 9, column);
@@ -205,9 +191,8 @@ static void a_drag_seeks_once_per_frame_and_stops_at_the_ends(void **state)
     close_lab(lab);
 }
 
-static void a_drag_elsewhere_only_shows_the_hint(void **state)
+static void a_drag_elsewhere_only_shows_the_hint(void **)
 {
-    (void)state;
     struct lab *lab = open_and_press(0, 5);
     send_mouse(lab, KEY_CODE_MOTION, 2, 20);
     assert_false(lab->model.redraw);
@@ -217,9 +202,8 @@ static void a_drag_elsewhere_only_shows_the_hint(void **state)
     close_lab(lab);
 }
 
-static void a_drag_does_not_seek_under_an_overlay(void **state)
+static void a_drag_does_not_seek_under_an_overlay(void **)
 {
-    (void)state;
     struct lab *lab = open_and_press(2, 5);
     type(lab, "?");
     send_mouse(lab, KEY_CODE_MOTION, 2, 20);
@@ -228,9 +212,8 @@ static void a_drag_does_not_seek_under_an_overlay(void **state)
     close_lab(lab);
 }
 
-static void the_prompt_at_home_switches_the_theme(void **state)
+static void the_prompt_at_home_switches_the_theme(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     run_line(lab, ":theme");
     assert_int_equal(screen_theme(), THEME_LIGHT);

@@ -13,9 +13,8 @@ static void paste_text(struct lab *lab, const char *text)
     send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .text = text, .length = strlen(text)});
 }
 
-static void a_click_outside_a_button_keeps_a_paste(void **state)
+static void a_click_outside_a_button_keeps_a_paste(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     page_resize(lab, 80, 24);
     paste_text(lab, "A: 10\nB: 20\nC: 30");
@@ -35,9 +34,8 @@ static void a_click_outside_a_button_keeps_a_paste(void **state)
     close_lab(lab);
 }
 
-static void a_click_on_a_takeaway_keeps_its_text(void **state)
+static void a_click_on_a_takeaway_keeps_its_text(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, SHORT_TOPIC);
     guess_of_three(lab, "10", "10", "10");
     go_on_to(lab, &takeaway_screen);
@@ -47,9 +45,8 @@ static void a_click_on_a_takeaway_keeps_its_text(void **state)
     close_lab(lab);
 }
 
-static void each_arrow_of_a_label_presses_its_own_key(void **state)
+static void each_arrow_of_a_label_presses_its_own_key(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 23);
     open_sandbox(lab);
     type(lab, "?");
@@ -62,10 +59,9 @@ static void each_arrow_of_a_label_presses_its_own_key(void **state)
     close_lab(lab);
 }
 
-static void one_click_opens_a_row(void **state)
+static void one_click_opens_a_row(void **)
 {
     static const char *const tabs[] = {"b", "s", "c", "d"};
-    (void)state;
     for (size_t i = 0; i <= sizeof tabs / sizeof *tabs; i++) {
         struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
         if (i == sizeof tabs / sizeof *tabs)
@@ -108,9 +104,8 @@ static void assert_tap_targets_large(struct lab *lab)
     }
 }
 
-static void a_guest_plays_by_touch(void **state)
+static void a_guest_plays_by_touch(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, PHONE_ROWS);
     lab->model.slices = true;
     assert_true(open_url(lab, "#meeting=01-plug,03-log,09-connections"));
@@ -134,9 +129,8 @@ static void a_guest_plays_by_touch(void **state)
     close_lab(lab);
 }
 
-static void every_guest_question_has_large_tap_targets(void **state)
+static void every_guest_question_has_large_tap_targets(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, PHONE_ROWS);
     lab->model.slices = true;
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
@@ -157,9 +151,8 @@ static void every_guest_question_has_large_tap_targets(void **state)
     close_lab(lab);
 }
 
-static void the_released_note_key_works_but_is_not_listed(void **state)
+static void the_released_note_key_works_but_is_not_listed(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     page_resize(lab, 120, 40);
     type(lab, "?");

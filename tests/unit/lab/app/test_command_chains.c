@@ -12,10 +12,9 @@ static const char *output_of(struct lab *lab, const char *line)
     return lab->model.answer;
 }
 
-static void each_command_runs_and_all_output_is_shown(void **state)
+static void each_command_runs_and_all_output_is_shown(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     open_sandbox(lab);
     output_of(lab, "machine m9");
     output_of(lab, "add store s9 on m9");

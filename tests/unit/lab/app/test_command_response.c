@@ -51,9 +51,8 @@ static bool is_up(const struct lab *lab)
     return look_part(&lab->model.look, "cache")->up;
 }
 
-static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
+static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **)
 {
-    (void)state;
     static const struct {
         const char *line;
         const char *on_screen, *in_plain_output; /* NULL if the line exits the world. */
@@ -97,9 +96,8 @@ static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
     }
 }
 
-static void plain_digits_still_add_and_undo(void **state)
+static void plain_digits_still_add_and_undo(void **)
 {
-    (void)state;
     char output_text[16384] = "";
     struct lab *lab = run_in_plain_mode("5\n", output_text, sizeof output_text),
                *undone = run_in_plain_mode("5\n0\n", output_text, sizeof output_text);
@@ -109,9 +107,8 @@ static void plain_digits_still_add_and_undo(void **state)
     close_lab(undone);
 }
 
-static void a_digit_without_a_row_stays_in_the_prompt(void **state)
+static void a_digit_without_a_row_stays_in_the_prompt(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     flow_open(&lab->model, 0);
     type(lab, ":8");

@@ -84,10 +84,9 @@ static void record_lesson(struct text *out, struct lab *lab, uint32_t index, boo
     free(changed);
 }
 
-static void lessons_look_the_same(void **state)
+static void lessons_look_the_same(void **)
 {
     static char shown[2][SCREENS_BYTES];
-    (void)state;
     for (uint32_t index = 0, count = 1; index < count; index++) {
         char id[64] = "";
         for (int doubled = 0; doubled < 2; doubled++) {
@@ -114,11 +113,10 @@ static void record_world(struct text *out, const char *path, const char *script)
     close_lab(lab);
 }
 
-static void worlds_look_the_same(void **state)
+static void worlds_look_the_same(void **)
 {
     static char shown[2][SCREENS_BYTES];
     glob_t files;
-    (void)state;
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/worlds/*.lab", 0, NULL, &files), 0);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         const char *path = files.gl_pathv[i];

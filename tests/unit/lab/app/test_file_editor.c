@@ -54,7 +54,7 @@ static const char *read_saved(struct lab *lab, const char *path)
     return text;
 }
 
-static void keys_change_the_file(void **state)
+static void keys_change_the_file(void **)
 {
     static const char *const cases[][3] = {
         {"nano", "x" CTRL_O "\r" CTRL_X, "xone two\n  가나\nend\n"},
@@ -81,7 +81,6 @@ static void keys_change_the_file(void **state)
         {"vi +2", "yyp:3\r9ddZZ", "one two\n  가나\n"},
         {"vi", "dd:q\rx:q!\r", "one two\n  가나\nend\n"}};
     struct lab *lab = open_drill("aof");
-    (void)state;
     send_bytes(lab, "nano " NOTES "\r" PASTE("one two\r  가나\rend") CTRL_X "y\r");
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         send_bytes(lab, cases[i][0]);
@@ -94,10 +93,9 @@ static void keys_change_the_file(void **state)
     close_lab(lab);
 }
 
-static void alt_edits_a_line_by_words_and_is_no_action(void **state)
+static void alt_edits_a_line_by_words_and_is_no_action(void **)
 {
     struct lab *lab = open_drill("aof");
-    (void)state;
     send_bytes(lab, "cat 가나 /etc/redis.conf" ESC "\177" ESC "b"
                     "x" ESC "[1;3D" ESC "[1;5D" ESC "\177" ESC "f"
                     "y" ESC "." ESC "\r");
@@ -114,10 +112,9 @@ static void alt_edits_a_line_by_words_and_is_no_action(void **state)
     close_lab(lab);
 }
 
-static void a_refused_save_keeps_the_text(void **state)
+static void a_refused_save_keeps_the_text(void **)
 {
     struct lab *lab = open_drill("aof");
-    (void)state;
     send_bytes(lab, "nano " REDIS_CONF "\rrequirepass secret\r" CTRL_X "y\r");
     assert_non_null(strstr(lab->model.message, "requirepass"));
     assert_shows(lab, "1+ requirepass secret");
@@ -125,20 +122,18 @@ static void a_refused_save_keeps_the_text(void **state)
     close_lab(lab);
 }
 
-static void a_list_continues_after_the_editor_but_a_paste_does_not(void **state)
+static void a_list_continues_after_the_editor_but_a_paste_does_not(void **)
 {
     struct lab *lab = open_drill("aof");
-    (void)state;
     send_bytes(lab, PASTE("sudo vi " NOTES " && echo b >> " NOTES "\recho c >> " NOTES "\r"));
     send_bytes(lab, "ia" ESC ":wq\r");
     assert_string_equal(read_saved(lab, NOTES), "a\nb\n");
     close_lab(lab);
 }
 
-static void a_file_of_the_largest_size_is_saved(void **state)
+static void a_file_of_the_largest_size_is_saved(void **)
 {
     struct lab *lab = open_drill("aof");
-    (void)state;
     send_bytes(lab, "nano " NOTES "\r");
     for (unsigned i = 0; i < TEXT_FILE_BYTES_MAX / 20; i++)
         send_bytes(lab, "a \"line\" of 한글.\r");
@@ -149,11 +144,10 @@ static void a_file_of_the_largest_size_is_saved(void **state)
     close_lab(lab);
 }
 
-static void a_hint_makes_the_edit_and_a_finger_saves_it(void **state)
+static void a_hint_makes_the_edit_and_a_finger_saves_it(void **)
 {
     static const char site[] = "/etc/nginx/sites-enabled/default";
     struct lab *lab = open_drill("upgrade");
-    (void)state;
     send_bytes(lab, "nano /etc/nginx/nginx.conf\r" CTRL_G);
     assert_shows(lab, "no edit to show");
     send_bytes(lab, CTRL_X);
@@ -172,10 +166,9 @@ static void a_hint_makes_the_edit_and_a_finger_saves_it(void **state)
     close_lab(lab);
 }
 
-static void the_sandbox_has_the_editor(void **state)
+static void the_sandbox_has_the_editor(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     open_sandbox(lab);
     send_bytes(lab, ":machine spare\r:ssh spare vi " NOTES "\riq?" ESC);
     assert_shows(lab, "1+ q?");
@@ -185,10 +178,9 @@ static void the_sandbox_has_the_editor(void **state)
     close_lab(lab);
 }
 
-static void on_call_saves_a_file_without_a_question(void **state)
+static void on_call_saves_a_file_without_a_question(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(advanced_open(&lab->model, "2", 1));
     for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
         page_wait(lab, SECOND_NS);
@@ -203,10 +195,9 @@ static void on_call_saves_a_file_without_a_question(void **state)
     close_lab(lab);
 }
 
-static void on_call_takes_indented_and_empty_lines_of_a_here_document(void **state)
+static void on_call_takes_indented_and_empty_lines_of_a_here_document(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(advanced_open(&lab->model, "2", 1));
     for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
         page_wait(lab, SECOND_NS);
@@ -218,13 +209,12 @@ static void on_call_takes_indented_and_empty_lines_of_a_here_document(void **sta
     close_lab(lab);
 }
 
-static void line_commands_edit_without_a_screen(void **state)
+static void line_commands_edit_without_a_screen(void **)
 {
     static const char *const lines[] = {"vi /tmp/notes", "0a a", "1a b", "2a c", "9d", "0d",
                                         "2c   'B' # &&", "1d",   "q",    ":wq"};
     struct lab *lab = open_drill("aof");
     struct drill *drill = drill_view_of(&lab->model)->drill;
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         drill_submit_line(drill, lines[i]);
         drill_advance_until_ready(drill);
@@ -283,14 +273,13 @@ static void send_random_input(struct lab *lab, unsigned *seed)
     }
 }
 
-static void undo_restores_the_file_after_random_input(void **state)
+static void undo_restores_the_file_after_random_input(void **)
 {
     static const int sizes[][2] = {{80, 24}, {120, 40}, {PHONE_COLUMNS, PHONE_ROWS}};
     struct lab *lab = open_drill("aof");
     const struct file_editor *editor = file_editor_of(&lab->model);
     char *original = strdup(read_saved(lab, REDIS_CONF));
     unsigned saved_count = 0;
-    (void)state;
     for (unsigned run = 0; run < 30; run++) {
         unsigned seed = run;
         page_resize(lab, sizes[run % 3][0], sizes[run % 3][1]);

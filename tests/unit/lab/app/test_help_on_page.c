@@ -2,9 +2,8 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
-static void only_a_terminal_lists_ctrl_l(void **state)
+static void only_a_terminal_lists_ctrl_l(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "?");
     assert_shows(lab, "Ctrl-L");

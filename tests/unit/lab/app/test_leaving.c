@@ -5,7 +5,7 @@
 #define ESC   KEYS_ESCAPE
 #define ENTER KEYS_ENTER
 
-static void escape_returns_to_each_screen_that_led_here(void **state)
+static void escape_returns_to_each_screen_that_led_here(void **)
 {
     static const struct {
         const char *keys;
@@ -23,7 +23,6 @@ static void escape_returns_to_each_screen_that_led_here(void **state)
         {"g" ENTER, {NULL, "meeting", "home"}},
         {"d" ENTER "q" ENTER, {"level", "home"}},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof visits / sizeof *visits; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         press_keys(lab, visits[i].keys);
@@ -37,9 +36,8 @@ static void escape_returns_to_each_screen_that_led_here(void **state)
     }
 }
 
-static void home_keeps_its_selection_behind_a_list(void **state)
+static void home_keeps_its_selection_behind_a_list(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press_keys(lab, ENTER ESC "jj");
     const uint32_t cursor = home_of(&lab->model)->cursor;
@@ -49,9 +47,8 @@ static void home_keeps_its_selection_behind_a_list(void **state)
     close_lab(lab);
 }
 
-static void the_next_incident_returns_to_the_list_too(void **state)
+static void the_next_incident_returns_to_the_list_too(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press_keys(lab, "c" ENTER);
     for (int i = 0; drill_view_of(&lab->model)->index == 0; i++) {
@@ -88,9 +85,8 @@ static void assert_each_screen_warns(struct lab *lab, const char *warning)
     }
 }
 
-static void each_screen_warns_at_once_if_the_file_is_unusable(void **state)
+static void each_screen_warns_at_once_if_the_file_is_unusable(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, progress_open(place.folder, NOW), read_ticking_clock_ms);
@@ -100,9 +96,8 @@ static void each_screen_warns_at_once_if_the_file_is_unusable(void **state)
     place_remove(&place);
 }
 
-static void each_screen_warns_at_once_if_the_disk_is_full(void **state)
+static void each_screen_warns_at_once_if_the_disk_is_full(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     disk_fails_at(1, false);

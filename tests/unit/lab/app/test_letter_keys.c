@@ -4,9 +4,8 @@
  */
 #include "tests/unit/fixtures/page_fixture.h"
 
-static void j_and_k_are_down_and_up(void **state)
+static void j_and_k_are_down_and_up(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     uint32_t first = home_of(&lab->model)->cursor;
     type(lab, "jj");
@@ -23,9 +22,8 @@ static void j_and_k_are_down_and_up(void **state)
 }
 
 /* On no screen of a lesson may a mistyped letter submit a guess or change the language. */
-static void no_lowercase_letter_changes_the_language_or_guesses(void **state)
+static void no_lowercase_letter_changes_the_language_or_guesses(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "l");
     assert_int_equal(lab->model.language, LANGUAGE_EN);
@@ -39,9 +37,8 @@ static void no_lowercase_letter_changes_the_language_or_guesses(void **state)
     close_lab(lab);
 }
 
-static void a_choice_takes_its_digit_and_no_letter(void **state)
+static void a_choice_takes_its_digit_and_no_letter(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, lesson_numbered(lab, 6));
     assert_int_equal(flow_question(&lab->model)->form, QUESTION_CHOICE);

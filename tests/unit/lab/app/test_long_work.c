@@ -26,11 +26,10 @@ static struct lab *start_spof_search(const char *script, bool slices)
 
 /* The scripts cover a copy of the world, two disconnected systems, and a search from the start
  * because later lines are pending. */
-static void test_sliced_and_threaded_searches_agree(void **state)
+static void test_sliced_and_threaded_searches_agree(void **)
 {
     static const char *const scripts[] = {SHOP("1"), SHOP("1") SHOP("2"),
                                           SHOP("1") "run 5s\nkill cache1\nrun 1s\nstart cache1\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
         struct lab *unsliced = start_spof_search(scripts[i], false),
                    *sliced = start_spof_search(scripts[i], true);
@@ -47,10 +46,9 @@ static void test_sliced_and_threaded_searches_agree(void **state)
     }
 }
 
-static void test_only_esc_works_during_a_search(void **state)
+static void test_only_esc_works_during_a_search(void **)
 {
     struct lab *lab = start_spof_search(SHOP("1"), true);
-    (void)state;
     for (int i = 0; i < 20; i++)
         assert_true(update_work(&lab->model));
     type(lab, "1 q");
@@ -72,10 +70,9 @@ static void test_only_esc_works_during_a_search(void **state)
     close_lab(lab); /* in the middle of the search */
 }
 
-static void test_keys_are_deferred_during_a_short_computation(void **state)
+static void test_keys_are_deferred_during_a_short_computation(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     lab->model.slices = true;
     assert_true(open_url(lab, "#handshake"));
     assert_true(values_load(&lab->model));
@@ -87,12 +84,11 @@ static void test_keys_are_deferred_during_a_short_computation(void **state)
     close_lab(lab);
 }
 
-static void test_esc_stops_the_replay_of_a_long_link(void **state)
+static void test_esc_stops_the_replay_of_a_long_link(void **)
 {
     static const char lines[] = "made-with 0.1.0 end 100h\n" SHOP("1");
     struct lab *lab = open_lab(LANGUAGE_EN);
     char url[400], *encoded = link_pack(lines, strlen(lines));
-    (void)state;
     snprintf(url, sizeof url, "#run=%s", encoded);
     free(encoded);
     lab->model.slices = true;
@@ -124,9 +120,8 @@ static void assert_values_are_the_same_in_slices(struct lab *lab)
 }
 
 /* Covers a lesson's question and a metric that requires a search. */
-static void test_custom_values_give_the_same_result_in_slices(void **state)
+static void test_custom_values_give_the_same_result_in_slices(void **)
 {
-    (void)state;
     static const struct scenario search = {
         .lesson = "12-spof",
         .view = "map",

@@ -25,9 +25,8 @@ static void run_line(struct lab *lab, const char *line)
         update_time(&lab->model, SECOND_NS / 4);
 }
 
-static void a_second_window_does_not_replace_an_incident(void **state)
+static void a_second_window_does_not_replace_an_incident(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *first = open_window(&place, "#drill=site-down");
     struct lab *second = open_window(&place, "#drill=site-down");
@@ -54,9 +53,8 @@ static void a_second_window_does_not_replace_an_incident(void **state)
     place_remove(&place);
 }
 
-static void a_meeting_keeps_what_the_first_window_stored(void **state)
+static void a_meeting_keeps_what_the_first_window_stored(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *first = open_good(&place), *second = open_good(&place);
     struct saved_result plan = {.topic = "meeting-plan", .subject = "next", .name = "people"};
@@ -115,16 +113,14 @@ static void assert_editor_resumes(const char *address, const char *first_keys)
     place_remove(&place);
 }
 
-static void the_text_of_an_editor_survives(void **state)
+static void the_text_of_an_editor_survives(void **)
 {
-    (void)state;
     assert_editor_resumes("#drill=site-down", "");
     assert_editor_resumes("#error-pages", KEYS_ENTER "ssh host-1" KEYS_ENTER);
 }
 
-static void a_full_disk_warns_about_the_text_of_an_editor(void **state)
+static void a_full_disk_warns_about_the_text_of_an_editor(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_window(&place, "#drill=site-down");
     run_line(lab, "nano /tmp/note");
@@ -141,9 +137,8 @@ static void a_full_disk_warns_about_the_text_of_an_editor(void **state)
     place_remove(&place);
 }
 
-static void up_recalls_the_commands_after_a_reload(void **state)
+static void up_recalls_the_commands_after_a_reload(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_window(&place, "#drill=site-down");
     run_line(lab, "echo kept > /tmp/note");
@@ -160,9 +155,8 @@ static void up_recalls_the_commands_after_a_reload(void **state)
     place_remove(&place);
 }
 
-static void a_shortened_paste_cannot_be_run(void **state)
+static void a_shortened_paste_cannot_be_run(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_window(&place, "#drill=site-down");
     char line[2 * FIELD_BYTES] = "rm /tmp/";
@@ -182,9 +176,8 @@ static void change_design(struct lab *lab, const char *line)
     press_keys(lab, KEYS_ENTER);
 }
 
-static void a_reopened_design_is_undone_one_change_at_a_time(void **state)
+static void a_reopened_design_is_undone_one_change_at_a_time(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_window(&place, "#shop-sessions");
     const struct design *design = design_of(&lab->model);

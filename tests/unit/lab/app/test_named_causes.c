@@ -435,9 +435,8 @@ static bool check_state(uint64_t seed)
     return !rule;
 }
 
-static void each_named_cause_is_confirmed_by_experiment(void **state)
+static void each_named_cause_is_confirmed_by_experiment(void **)
 {
-    (void)state;
     const uint64_t first = read_option("OUTAGE_FIRST_SEED", 1);
     const uint64_t count = read_option("OUTAGE_STATES", 6);
     uint64_t passed = 0;
@@ -449,9 +448,8 @@ static void each_named_cause_is_confirmed_by_experiment(void **state)
 }
 
 /* This seed overloads a consumer that has four threads and one partition. */
-static void idle_threads_of_a_kafka_consumer_are_not_blamed(void **state)
+static void idle_threads_of_a_kafka_consumer_are_not_blamed(void **)
 {
-    (void)state;
     assert_true(check_state(8));
 }
 
@@ -495,9 +493,8 @@ static bool check_story(const struct story *story, uint64_t seed)
     return holds;
 }
 
-static void each_consequence_is_confirmed_by_experiment(void **state)
+static void each_consequence_is_confirmed_by_experiment(void **)
 {
-    (void)state;
     const uint64_t first = read_option("OUTAGE_FIRST_SEED", 1);
     const uint64_t count = 1 + read_option("OUTAGE_STATES", 0) / 20;
     int failures = 0;
@@ -508,9 +505,8 @@ static void each_consequence_is_confirmed_by_experiment(void **state)
 }
 
 /* The disk is busy all the time here, but only because group commit flushes whenever it can. */
-static void blaming_the_disk_of_a_database_that_lacks_cores_fails(void **state)
+static void blaming_the_disk_of_a_database_that_lacks_cores_fails(void **)
 {
-    (void)state;
     const struct scenario scenario = {
         .world = SCENARIO_SHOP,
         .faults = {{"overload", .command = "set users rate=600/s", .at_s = 2}},

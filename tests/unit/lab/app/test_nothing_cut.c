@@ -74,10 +74,9 @@ static void assert_no_flaws(unsigned min_screens)
     assert_true(seen >= min_screens);
 }
 
-static void the_canvas_notes_what_is_cut_or_covered(void **state)
+static void the_canvas_notes_what_is_cut_or_covered(void **)
 {
     struct canvas canvas;
-    (void)state;
     assert_true(canvas_init(&canvas, 4, 10));
     canvas_write(&canvas, 0, 0, 0, STYLE_TEXT, "lost 1,234");
     canvas_write(&canvas, 1, 0, 0, STYLE_TEXT, "lost 12,345");
@@ -102,9 +101,8 @@ static void check_and_tap(struct lab *lab, enum moment moment)
     lab->model.scroll = 0;
 }
 
-static void nothing_is_cut_on_any_page_of_a_lesson(void **state)
+static void nothing_is_cut_on_any_page_of_a_lesson(void **)
 {
-    (void)state;
     for (uint32_t number = 1; number <= LESSONS; number++) {
         if (!is_lesson_tested(number))
             continue;
@@ -166,14 +164,13 @@ static void break_a_random_component(struct lab *lab)
     look_at_screen(lab, "world");
 }
 
-static void nothing_is_cut_as_worlds_grow_and_break(void **state)
+static void nothing_is_cut_as_worlds_grow_and_break(void **)
 {
     static const char *const systems[][9] = {
         {"Web server", "Load balancer", "Another web", "Redis cache", "MySQL", "Replica",
          "RabbitMQ", "Prometheus"},
         {"Kafka", "Worker", "Redis Cluster", "Client", "Chat", "Relay", "Add a Redis replica"},
         {"PostgreSQL", "PgBouncer", "Quorum queue", "Web server"}};
-    (void)state;
     for (size_t i = 0; i < sizeof systems / sizeof *systems; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         type(lab, "s0");
@@ -193,11 +190,10 @@ static void nothing_is_cut_as_worlds_grow_and_break(void **state)
     assert_no_flaws(500);
 }
 
-static void nothing_is_cut_in_lists_and_search_results(void **state)
+static void nothing_is_cut_in_lists_and_search_results(void **)
 {
     static const char *const key_sequences[] = {"s",        "c",     "d",    "/redis",
                                                 "/timeout", "/kill", "/lock"};
-    (void)state;
     for (size_t i = 0; i < sizeof key_sequences / sizeof *key_sequences; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         type(lab, key_sequences[i]);

@@ -21,9 +21,8 @@ static void play_to_end(struct lab *lab)
     check_numbers_at_all_sizes(lab);
 }
 
-static void numbers_are_consistent_in_every_world(void **state)
+static void numbers_are_consistent_in_every_world(void **)
 {
-    (void)state;
     glob_t worlds;
     struct lab *lab = open_lab(LANGUAGE_KO);
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/worlds/*.lab", 0, NULL, &worlds), 0);
@@ -55,9 +54,8 @@ static void numbers_are_consistent_in_every_world(void **state)
 /* --- Specific cases --------------------------------------------------------------------------- */
 
 /* The promoted replica takes over its dead master's writes, so no loss is counted twice. */
-static void a_loss_is_counted_once_after_a_promotion(void **state)
+static void a_loss_is_counted_once_after_a_promotion(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/lessons/04-copy/world.lab"));
     assert_true(model_command(&lab->model, "run 60s"));
@@ -70,9 +68,8 @@ static void a_loss_is_counted_once_after_a_promotion(void **state)
     close_lab(lab);
 }
 
-static void a_destroyed_redis_shows_its_loss_at_once(void **state)
+static void a_destroyed_redis_shows_its_loss_at_once(void **)
 {
-    (void)state;
     static const char *const worlds[][2] = {{"/worlds/one-redis.lab", "destroy redis-1"},
                                             {"/worlds/orders-queue.lab", "destroy mq-1"}};
     for (size_t i = 0; i < sizeof worlds / sizeof *worlds; i++) {
@@ -100,9 +97,8 @@ static void a_destroyed_redis_shows_its_loss_at_once(void **state)
     }
 }
 
-static void hiding_one_loss_metric_hides_the_other(void **state)
+static void hiding_one_loss_metric_hides_the_other(void **)
 {
-    (void)state;
     static const char *const names[] = {"orders.acked_lost", "orders.lost"};
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/one-redis.lab"));
@@ -117,9 +113,8 @@ static void hiding_one_loss_metric_hides_the_other(void **state)
     close_lab(lab);
 }
 
-static void a_count_of_one_uses_the_singular(void **state)
+static void a_count_of_one_uses_the_singular(void **)
 {
-    (void)state;
     char buffer[80];
     struct text text = TEXT(buffer);
     text_clear(&text);

@@ -37,9 +37,8 @@ static uint64_t leave(struct model *model)
     return reopened_item;
 }
 
-static void a_second_visit_replaces_the_first_and_what_followed_it(void **state)
+static void a_second_visit_replaces_the_first_and_what_followed_it(void **)
 {
-    (void)state;
     struct model *model = open_content();
     origin_push(model, (struct screen_origin){reopen_list, 1, &list_label});
     origin_push(model, (struct screen_origin){reopen_step, 2, &step_label});
@@ -52,9 +51,8 @@ static void a_second_visit_replaces_the_first_and_what_followed_it(void **state)
     assert_int_equal(leave(model), 0);
 }
 
-static void a_list_that_covered_a_step_returns_to_that_step(void **state)
+static void a_list_that_covered_a_step_returns_to_that_step(void **)
 {
-    (void)state;
     struct model *model = open_content();
     origin_describe_screen(model, (struct screen_origin){reopen_step, 2, &step_label});
     model->screen = &list;
@@ -70,9 +68,8 @@ static void a_list_that_covered_a_step_returns_to_that_step(void **state)
     assert_int_equal(leave(model), 0);
 }
 
-static void a_return_waits_for_the_screens_question(void **state)
+static void a_return_waits_for_the_screens_question(void **)
 {
-    (void)state;
     for (int is_cancelled = 0; is_cancelled < 2; is_cancelled++) {
         struct model *model = open_content();
         reopened_item = 0;

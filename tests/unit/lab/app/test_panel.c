@@ -30,10 +30,9 @@ static struct panel_sample read_sample(const struct panel_run *run, const struct
                                  .is_underserving = is_slow};
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
     static const int64_t losses[] = {39, 5040};
-    (void)state;
     panel = (struct panel){.window = {0, 60 * SECOND_NS},
                            .now_ns = 60 * SECOND_NS,
                            .charts = {panel_make_status_chart(NULL, STATUS_LOST),
@@ -48,9 +47,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     canvas_release(&canvas);
     return 0;
 }
@@ -74,7 +72,7 @@ static int count_rows_with(const char *text)
     return count;
 }
 
-static void a_still_screen_says_when_and_how_bad(void **state)
+static void a_still_screen_says_when_and_how_bad(void **)
 {
     static const char *const texts[] = {"▼ Slow disk at 20 s   ▼ Your fix at 40 s",
                                         "paused at 60 s",
@@ -82,16 +80,14 @@ static void a_still_screen_says_when_and_how_bad(void **state)
                                         "8 ms now",
                                         "200/s now",
                                         " 8 s "};
-    (void)state;
     draw(114, 14);
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         if (count_rows_with(texts[i]) != 1)
             fail_msg("%s is missing", texts[i]);
 }
 
-static void all_runs_share_one_scale(void **state)
+static void all_runs_share_one_scale(void **)
 {
-    (void)state;
     panel.chart_count = 1;
     draw(78, 9);
     assert_int_equal(count_rows_with("6,000"), 1);
@@ -102,9 +98,8 @@ static void all_runs_share_one_scale(void **state)
     assert_int_equal(count_rows_with("█"), 3);
 }
 
-static void a_peak_is_the_same_at_every_width(void **state)
+static void a_peak_is_the_same_at_every_width(void **)
 {
-    (void)state;
     panel.charts[0] = panel_make_status_chart(NULL, STATUS_FAILURES);
     for (int columns = 78; columns < 300; columns += 7) {
         draw(columns, 9);
@@ -112,9 +107,8 @@ static void a_peak_is_the_same_at_every_width(void **state)
     }
 }
 
-static void a_limit_appears_when_it_is_near(void **state)
+static void a_limit_appears_when_it_is_near(void **)
 {
-    (void)state;
     panel.charts[0] = (struct panel_chart){PANEL_LEVEL, STATUS_FIELDS, .unit = UNIT_COUNT};
     panel.run_count = 1;
     draw(78, 9);
@@ -125,10 +119,9 @@ static void a_limit_appears_when_it_is_near(void **state)
     assert_int_equal(count_rows_with("limit"), 0);
 }
 
-static void the_window_keeps_the_fault_and_stays_still_until_the_pause(void **state)
+static void the_window_keeps_the_fault_and_stays_still_until_the_pause(void **)
 {
     const uint64_t span_ns = 60 * SECOND_NS;
-    (void)state;
     for (uint64_t fault_ns = 0; fault_ns < 200 * SECOND_NS; fault_ns += 7300 * MS_NS)
         for (uint64_t now_ns = 0; now_ns < 900 * SECOND_NS; now_ns += SECOND_NS) {
             struct panel_window window = panel_choose_window(now_ns, fault_ns, span_ns);
@@ -140,9 +133,8 @@ static void the_window_keeps_the_fault_and_stays_still_until_the_pause(void **st
         }
 }
 
-static void nothing_is_cut_or_outside_at_any_size(void **state)
+static void nothing_is_cut_or_outside_at_any_size(void **)
 {
-    (void)state;
     for (uint64_t i = 0; i < 20; i++)
         panel_add_event(&panel, i * i * 160 * MS_NS, (enum panel_event_kind)(i % 5), "3,000 users");
     for (int columns = 18; columns < 320; columns += 1 + columns / 16)
@@ -167,9 +159,8 @@ static struct panel_sample read_sample_with_restart(const struct panel_run *run,
     return sample;
 }
 
-static void an_outage_does_not_hide_the_peak_before_it(void **state)
+static void an_outage_does_not_hide_the_peak_before_it(void **)
 {
-    (void)state;
     panel.runs[0].read = read_sample_with_restart;
     for (int columns = 78; columns < 90; columns++) {
         draw(columns, 20);

@@ -4,9 +4,8 @@
 static struct canvas canvas;
 static int next_row; /* A golden file has several drawings, one below the other. */
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     canvas_release(&canvas);
     return 0;
 }
@@ -53,9 +52,8 @@ static void plot(enum chart_name name, const char *samples)
     draw_plot();
 }
 
-static void an_outage_and_a_shortfall_are_labeled(void **state)
+static void an_outage_and_a_shortfall_are_labeled(void **)
 {
-    (void)state;
     open_canvas(70, 27);
     plot(LATENCY, "5*5 0d*4 5*15");
     plot(LATENCY, "5 0d*6 5*5 0d*5 5*7");
@@ -69,9 +67,8 @@ static void an_outage_and_a_shortfall_are_labeled(void **state)
     assert_golden_canvas(&canvas, "panel-outages");
 }
 
-static void a_limit_is_a_labeled_line(void **state)
+static void a_limit_is_a_labeled_line(void **)
 {
-    (void)state;
     open_canvas(70, 30);
     plot(QUEUE, "1/2*12 2/90*12");
     plot(QUEUE, "5/18*8");
@@ -87,9 +84,8 @@ static void a_limit_is_a_labeled_line(void **state)
     assert_golden_canvas(&canvas, "panel-limits");
 }
 
-static void a_threshold_stays_visible_when_values_cross_it(void **state)
+static void a_threshold_stays_visible_when_values_cross_it(void **)
 {
-    (void)state;
     open_canvas(70, 9);
     write_panel(QUEUE, "0/200*20 3000*20");
     panel.charts[0].has_threshold = true;
@@ -129,9 +125,8 @@ static const char *draw_events(int columns)
     return read_row(0);
 }
 
-static void the_line_names_the_latest_fault_and_then_the_nearest_events(void **state)
+static void the_line_names_the_latest_fault_and_then_the_nearest_events(void **)
 {
-    (void)state;
     clear_panel(0, 30);
     panel.now_ns = 20 * SECOND_NS;
     add_event(5000, PANEL_FAULT, "Crash");
@@ -149,9 +144,8 @@ static void the_line_names_the_latest_fault_and_then_the_nearest_events(void **s
     assert_string_equal(draw_events(18), " ▼ 5초에 Crash");
 }
 
-static void markers_of_one_column_keep_their_order(void **state)
+static void markers_of_one_column_keep_their_order(void **)
 {
-    (void)state;
     clear_panel(0, 6);
     add_event(2500, PANEL_FAULT, "");
     add_event(2600, PANEL_REPAIR, "");
@@ -164,9 +158,8 @@ static void markers_of_one_column_keep_their_order(void **state)
     assert_string_equal(read_row(0), " ✓▼✓ ▼");
 }
 
-static void a_full_list_drops_the_least_important_event(void **state)
+static void a_full_list_drops_the_least_important_event(void **)
 {
-    (void)state;
     clear_panel(1, 30);
     add_event(999, PANEL_FIX, "");
     add_event(30001, PANEL_FIX, "");
@@ -192,9 +185,8 @@ static const char *draw_system_event(uint16_t what, uint64_t time_s)
     return draw_events(40);
 }
 
-static void failovers_and_memory_errors_are_events(void **state)
+static void failovers_and_memory_errors_are_events(void **)
 {
-    (void)state;
     assert_string_equal(draw_system_event(TRACE_FAILOVER_END, 1), " ✓ Failover at 1 s");
     assert_string_equal(draw_system_event(TRACE_ADDRESS_TAKEN, 2), " ✓ Failover at 2 s");
     assert_string_equal(draw_system_event(TRACE_ADDRESS_TAKEN, 1), "");
@@ -213,9 +205,8 @@ static const char *draw_clock(uint64_t speed)
     return read_row(0) + column;
 }
 
-static void the_clock_shows_the_time_and_an_unusual_speed(void **state)
+static void the_clock_shows_the_time_and_an_unusual_speed(void **)
 {
-    (void)state;
     clear_panel(0, 2);
     panel.now_ns = 1279 * MS_NS;
     assert_string_equal(draw_clock(100), "paused at 1.2 s");
@@ -241,9 +232,8 @@ static const char *draw_outages(const char *samples)
     return read_row(0) + 1;
 }
 
-static void the_axis_marks_an_outage_until_a_response_arrives(void **state)
+static void the_axis_marks_an_outage_until_a_response_arrives(void **)
 {
-    (void)state;
     assert_string_equal(draw_outages("0d*11 1 0d*2 1*5 0d*2"), "─━━─────");
     assert_string_equal(draw_outages("1*11 0wz 0d 0wz 1z 0d 0w"), "─━━─━───");
     assert_string_equal(draw_outages("1*11 0dh 1+500 0d+0"), "────────");
@@ -266,9 +256,8 @@ static void draw_panel(int columns, int rows)
     panel_draw(&canvas, take_area(columns, rows), &panel);
 }
 
-static void cards_keep_their_titles_at_any_height_and_width(void **state)
+static void cards_keep_their_titles_at_any_height_and_width(void **)
 {
-    (void)state;
     open_canvas(80, 54);
     write_incident();
     draw_panel(78, 1);

@@ -47,9 +47,8 @@ static const char *figure(enum chart_name name, const char *samples, int columns
 
 /* --- Bars ------------------------------------------------------------------------------------- */
 
-static void a_latency_is_amber_beyond_its_goal_a_second_or_twice_its_baseline(void **state)
+static void a_latency_is_amber_beyond_its_goal_a_second_or_twice_its_baseline(void **)
 {
-    (void)state;
     assert_bars(LATENCY, "5 999 1000", "5 999 1000?");
     assert_bars(LATENCY, "200/200 201 1500/2000", "200 201? 1500");
     assert_bars(LATENCY, "50 3 10f 20 21 5 5", "50 3 10 20 21? 5 5");
@@ -58,9 +57,8 @@ static void a_latency_is_amber_beyond_its_goal_a_second_or_twice_its_baseline(vo
     assert_bars(LAG, "5 1000", "5 1000?");
 }
 
-static void the_baseline_is_the_last_value_before_the_fault(void **state)
+static void the_baseline_is_the_last_value_before_the_fault(void **)
 {
-    (void)state;
     static const struct {
         const char *samples;
         int64_t baseline_ms;
@@ -73,16 +71,14 @@ static void the_baseline_is_the_last_value_before_the_fault(void **state)
     }
 }
 
-static void a_latency_without_responses_is_a_cross_only_if_requests_wait(void **state)
+static void a_latency_without_responses_is_a_cross_only_if_requests_wait(void **)
 {
-    (void)state;
     assert_bars(LATENCY, "5w 5n 5e 5nz - 5d 5", "- x! x! - - x! 5");
     assert_bars(LAG, "5n -n -nz -", "5 x! - -");
 }
 
-static void a_level_is_colored_by_its_sense(void **state)
+static void a_level_is_colored_by_its_sense(void **)
 {
-    (void)state;
     assert_bars(QUEUE, "500 79/100 80 97 98 -", "500 79 80? 97? 98! -");
     assert_bars(QUEUE, "0 0d 5d", "0 0! 5");
     assert_bars(ERRORS, "0 1 1/100 0d", "0 1! 1 0");
@@ -90,24 +86,21 @@ static void a_level_is_colored_by_its_sense(void **state)
     assert_bars(SERVED, "5/10 9u 7d", "5 9? 0!");
 }
 
-static void an_alert_threshold_alone_decides_the_color(void **state)
+static void an_alert_threshold_alone_decides_the_color(void **)
 {
-    (void)state;
     assert_bars(CEILING, "10/10 11 - 5d", "10 11? - x!");
     assert_bars(FLOOR, "10/10 9 11 -", "10 9? 11 -");
 }
 
-static void a_loss_colors_the_writes_that_had_piled_up(void **state)
+static void a_loss_colors_the_writes_that_had_piled_up(void **)
 {
-    (void)state;
     assert_bars(AT_RISK, "5 9 2 2 4 4dl 1", "5 9 2! 2! 4! 0 1");
     assert_bars(AT_RISK, "1 0 3 0l", "1 0 3! 0");
     assert_bars(QUEUE, "1 3 0l", "1 3 0");
 }
 
-static void a_total_is_drawn_as_its_increases(void **state)
+static void a_total_is_drawn_as_its_increases(void **)
 {
-    (void)state;
     assert_bars(LOST, "0 0 7 7 7 9", "0 0 7! 0 0 2!");
     assert_bars(LOST, "- - 7 7", "0 0 7! 0");
     assert_bars(LOST, "4 4", "4! 0");
@@ -117,33 +110,29 @@ static void a_total_is_drawn_as_its_increases(void **state)
     assert_bars(FAILED, "1+2000 9", "1! 1! 8! 8!");
 }
 
-static void failures_from_the_start_have_their_true_rate(void **state)
+static void failures_from_the_start_have_their_true_rate(void **)
 {
-    (void)state;
     assert_bars(FAILED, "5+500 10 15 20 25 30", "10! 10! 10! per second");
     assert_bars(FAILED, "5+500 10 15", "10! 10! per second");
     assert_bars(FAILED, "5+500 10", "10!");
 }
 
-static void data_that_came_back_was_never_lost(void **state)
+static void data_that_came_back_was_never_lost(void **)
 {
-    (void)state;
     assert_bars(LOST, "0 0 9 9 0", "0 0 0 0 0");
     assert_bars(LOST, "0 0 9 9 2", "0 0 2! 0 0");
     assert_bars(LOST, "0+500*3 9 0 3", "0 0 3!");
 }
 
-static void a_column_shows_its_worst_sample(void **state)
+static void a_column_shows_its_worst_sample(void **)
 {
-    (void)state;
     assert_bars(QUEUE, "1+500 2 4 3 - 5 6 -", "2 4 5 6");
     assert_bars(HITS, "1+500 2 4 3 - 5 6 -", "1 3 5 6");
     assert_bars(SERVED, "9 8u+500 2 2 7u", "9 8? 7?");
 }
 
-static void a_peak_under_an_outage_moves_to_the_next_bar(void **state)
+static void a_peak_under_an_outage_moves_to_the_next_bar(void **)
 {
-    (void)state;
     assert_bars(LATENCY, "4 5 90+500 0d 6+1000", "4 90 x! 6");
     assert_bars(LATENCY, "0d 0d+500 90 6+1000 7", "x! x! 90 7");
     assert_bars(LATENCY, "- 0d+500 90 6+1000", "- x! 90");
@@ -152,22 +141,19 @@ static void a_peak_under_an_outage_moves_to_the_next_bar(void **state)
     assert_bars(LATENCY, "90+500 0d", "x!");
 }
 
-static void a_rate_omits_its_first_second_once_that_is_over(void **state)
+static void a_rate_omits_its_first_second_once_that_is_over(void **)
 {
-    (void)state;
     assert_bars(SERVED, "5+500", "5");
     assert_bars(SERVED, "5+500 10", "10");
 }
 
-static void the_playhead_shows_a_recovery_at_once(void **state)
+static void the_playhead_shows_a_recovery_at_once(void **)
 {
-    (void)state;
     assert_bars(SERVED, "9 0d 0d+500 9", "9 0! 9");
 }
 
-static void bars_cover_the_window_up_to_the_present(void **state)
+static void bars_cover_the_window_up_to_the_present(void **)
 {
-    (void)state;
     write_panel(QUEUE, "9 8 1 2 3");
     set_window(2, 10);
     assert_string_equal(describe_bars(), "1 2 3 3");
@@ -179,9 +165,8 @@ static void bars_cover_the_window_up_to_the_present(void **state)
 
 /* --- Scales and figures ----------------------------------------------------------------------- */
 
-static void the_scale_ends_at_the_next_round_number(void **state)
+static void the_scale_ends_at_the_next_round_number(void **)
 {
-    (void)state;
     static const int steps[] = {0, 1, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 40, 50, 60, 80, 100, 150};
     for (size_t i = 1; i < sizeof steps / sizeof *steps; i++) {
         assert_int_equal(top(QUEUE, GROUPED((uint64_t)steps[i - 1] + 1)), steps[i]);
@@ -197,9 +182,8 @@ static void the_scale_ends_at_the_next_round_number(void **state)
     assert_int_equal(top(LATENCY, "1000"), 1000);
 }
 
-static void the_scale_ends_at_a_limit_that_matters(void **state)
+static void the_scale_ends_at_a_limit_that_matters(void **)
 {
-    (void)state;
     assert_int_equal(top(QUEUE, "21/88"), 30);
     assert_int_equal(top(QUEUE, "22/88"), 88);
     assert_int_equal(top(QUEUE, "88/88"), 88);
@@ -212,9 +196,8 @@ static void the_scale_ends_at_a_limit_that_matters(void **state)
     assert_int_equal(top(SERVED, "900"), 1000);
 }
 
-static void a_figure_has_the_longest_form_that_fits(void **state)
+static void a_figure_has_the_longest_form_that_fits(void **)
 {
-    (void)state;
     assert_string_equal(figure(LOST, "0", 10), UI_STRONG("none"));
     assert_string_equal(figure(LOST, "7", 10), UI_BAD_BOLD("7") " in total");
     assert_string_equal(figure(LOST, "7", 9), UI_BAD_BOLD("7"));
@@ -231,9 +214,8 @@ static const char *describe(enum chart_name name, const char *samples)
     return description;
 }
 
-static void plain_output_adds_the_baseline_or_the_limit(void **state)
+static void plain_output_adds_the_baseline_or_the_limit(void **)
 {
-    (void)state;
     assert_string_equal(describe(LOST, "0"), UI_STRONG("0") " in total");
     assert_string_equal(describe(LATENCY, "5f 10"), UI_STRONG("10 ms") " now");
     assert_string_equal(describe(LATENCY, "5f 11/20"), UI_STRONG("11 ms") ", was 5 ms");
@@ -244,17 +226,15 @@ static void plain_output_adds_the_baseline_or_the_limit(void **state)
     assert_string_equal(describe(QUEUE, "3/-1"), UI_STRONG("3"));
 }
 
-static void an_effect_starts_at_its_event(void **state)
+static void an_effect_starts_at_its_event(void **)
 {
-    (void)state;
     assert_bars(SERVED, "9+3000 0d", "9 9 9 0! 0! 0!");
     panel_add_event(&panel, 5 * SECOND_NS, PANEL_FAULT, "");
     assert_string_equal(describe_bars(), "9 9 9 9 9 0!");
 }
 
-static void a_story_fills_its_window(void **state)
+static void a_story_fills_its_window(void **)
 {
-    (void)state;
     struct panel_window window = panel_fit_window(71600 * MS_NS, 77600 * MS_NS);
     assert_int_equal(window.start_ns, 60 * SECOND_NS);
     assert_int_equal(window.end_ns, 78 * SECOND_NS);
@@ -263,9 +243,8 @@ static void a_story_fills_its_window(void **state)
     assert_int_equal(panel_fit_window(SECOND_NS, 300 * MS_NS).end_ns, 300 * MS_NS);
 }
 
-static void a_missing_figure_gives_the_reason(void **state)
+static void a_missing_figure_gives_the_reason(void **)
 {
-    (void)state;
     assert_string_equal(figure(LATENCY, "5h", 30), UI_HIDDEN);
     assert_string_equal(figure(LATENCY, "5w", 30), UI_MUTED("-"));
     assert_string_equal(figure(LATENCY, "5e", 30), UI_BAD_BOLD("only errors"));
@@ -281,9 +260,8 @@ static int find_worst_chart(const char *lost, const char *latency, const char *s
     return panel_find_worst_chart(&panel);
 }
 
-static void the_worst_chart_has_a_loss_or_a_clear_lead(void **state)
+static void the_worst_chart_has_a_loss_or_a_clear_lead(void **)
 {
-    (void)state;
     assert_int_equal(find_worst_chart("0*9", "1000*2 5*7", "9*9"), 2);
     assert_int_equal(find_worst_chart("0*9", "1000*3 5*6", "9*9"), 1);
     assert_int_equal(find_worst_chart("0*9", "0d*9", "9*9"), 2);
@@ -301,9 +279,8 @@ static const char *name_chart(const struct look *snapshot, enum status_field fie
     return panel_make_status_chart(snapshot, field).label.in[LANGUAGE_EN];
 }
 
-static void the_charts_suit_the_system(void **state)
+static void the_charts_suit_the_system(void **)
 {
-    (void)state;
     static struct look snapshot;
     struct part *store = &snapshot.parts[0], *client = &snapshot.parts[1];
     snapshot.part_count = 2;
@@ -328,9 +305,8 @@ static void the_charts_suit_the_system(void **state)
     assert_string_equal(name_chart(&snapshot, STATUS_LATENCY), "Latency p99");
 }
 
-static void a_metric_declares_its_chart(void **state)
+static void a_metric_declares_its_chart(void **)
 {
-    (void)state;
     const struct panel_chart served = panel_make_metric_chart("a.throughput", UNIT_PER_SECOND);
     assert_true(served.shape == PANEL_LEVEL && served.sense == SENSE_BENEFIT &&
                 !served.counts_loss);
@@ -347,9 +323,8 @@ static struct system_status make_status(uint64_t time_ms, int64_t served, int64_
                                   .response = STATUS_RESPONDING};
 }
 
-static void a_shortfall_counts_if_chance_cannot_explain_it(void **state)
+static void a_shortfall_counts_if_chance_cannot_explain_it(void **)
 {
-    (void)state;
     static const struct {
         int served, offered;
         bool if_healthy, if_troubled;
@@ -369,9 +344,8 @@ static void a_shortfall_counts_if_chance_cannot_explain_it(void **state)
     }
 }
 
-static void a_shortfall_without_errors_must_last_a_second(void **state)
+static void a_shortfall_without_errors_must_last_a_second(void **)
 {
-    (void)state;
     struct system_status samples[] = {make_status(500, 100, 100), make_status(1000, 0, 4)};
     const struct status_history history = {.samples = samples, .count = 2};
     struct system_status status = make_status(900, 50, 100);
@@ -396,9 +370,8 @@ static struct panel_sample read_status(const struct panel_run *run, enum chart_n
     return run->read(run, &chart, index);
 }
 
-static void a_status_run_has_the_past_and_then_the_present(void **state)
+static void a_status_run_has_the_past_and_then_the_present(void **)
 {
-    (void)state;
     struct system_status samples[] = {make_status(1000, 10, 90), make_status(2000, 20, 100)};
     const struct status_history history = {.samples = samples, .count = 2};
     struct system_status present = make_status(2000, 30, 100);
@@ -425,9 +398,8 @@ static void a_status_run_has_the_past_and_then_the_present(void **state)
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
-static void a_window_slides_by_halves_and_doubles_to_keep_a_fault(void **state)
+static void a_window_slides_by_halves_and_doubles_to_keep_a_fault(void **)
 {
-    (void)state;
     static const struct {
         uint64_t now_s, keep_s, start_s, end_s;
     } cases[] = {{0, 900, 0, 60},    {60, 900, 0, 60}, {61, 900, 30, 90}, {90, 900, 30, 90},
@@ -444,15 +416,13 @@ static void a_window_slides_by_halves_and_doubles_to_keep_a_fault(void **state)
 
 static uint64_t sought_ns;
 
-static void record_seek(struct model *model, uint64_t time_ns)
+static void record_seek(struct model *, uint64_t time_ns)
 {
-    (void)model;
     sought_ns = time_ns;
 }
 
-static void the_keys_step_five_seconds_and_cycle_the_charts(void **state)
+static void the_keys_step_five_seconds_and_cycle_the_charts(void **)
 {
-    (void)state;
     static struct model model;
     static struct screen screen = {.seek = record_seek};
     assert_int_equal(panel_step_time(7 * SECOND_NS, -1), 2 * SECOND_NS);

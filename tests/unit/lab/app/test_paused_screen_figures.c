@@ -19,9 +19,8 @@ static void resize(struct lab *lab, int rows, int columns)
 /* --- The user injects a fault before the file does -------------------------------------------- */
 
 /* Each row has the user's early command and the command that the file runs later. */
-static void a_manual_fault_never_ends_a_run(void **state)
+static void a_manual_fault_never_ends_a_run(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {{"kill cache", "kill cache"},
                                           {"kill cache", "stop cache"},
                                           {"kill cache", "pause cache"},
@@ -68,9 +67,8 @@ static struct lab *open_world(const char *script)
     return lab;
 }
 
-static void writes_are_lost_only_when_the_master_returns_empty(void **state)
+static void writes_are_lost_only_when_the_master_returns_empty(void **)
 {
-    (void)state;
     struct lab *lab =
         open_world("machine app-1\nmachine redis-1\nmachine redis-2\nmachine redis-3\n"
                    "add store cache on redis-1 save=\"\"\n"
@@ -90,9 +88,8 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     close_lab(lab);
 }
 
-static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
+static void an_age_is_shown_as_precisely_as_it_is_known(void **)
 {
-    (void)state;
     static const struct {
         uint64_t age_s;
         const char *expected;
@@ -113,9 +110,8 @@ static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
 
 /* After a replica is promoted, the screen suggests it instead of the former master, which has no
  * power. */
-static void a_host_without_power_is_not_credited_with_writes(void **state)
+static void a_host_without_power_is_not_credited_with_writes(void **)
 {
-    (void)state;
     struct lab *lab =
         open_world("machine app-1\nmachine redis-1\nmachine redis-2\nadd store cache on redis-1\n"
                    "add store copy on redis-2 replicaof=cache repl-diskless-sync-delay=0\n"
@@ -131,9 +127,8 @@ static void a_host_without_power_is_not_credited_with_writes(void **state)
 
 /* --- Which run a number belongs to ------------------------------------------------------------ */
 
-static void the_sandbox_does_not_change_the_lessons_result(void **state)
+static void the_sandbox_does_not_change_the_lessons_result(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 10);
     guess(lab, "2");
     to_its_end(lab);
@@ -152,9 +147,8 @@ static void the_sandbox_does_not_change_the_lessons_result(void **state)
     close_lab(lab);
 }
 
-static void an_explanation_names_the_case_of_each_number(void **state)
+static void an_explanation_names_the_case_of_each_number(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 10);
     reach(lab, 10, 0, AT_WHY);
     assert_shows(lab, "At night ───");
@@ -164,9 +158,8 @@ static void an_explanation_names_the_case_of_each_number(void **state)
     close_lab(lab);
 }
 
-static void the_inspector_shows_the_settings_of_this_question(void **state)
+static void the_inspector_shows_the_settings_of_this_question(void **)
 {
-    (void)state;
     static const struct {
         uint32_t lesson, question;
         const char *component, *parameter, *expected;
@@ -185,9 +178,8 @@ static void the_inspector_shows_the_settings_of_this_question(void **state)
     }
 }
 
-static void a_request_that_races_the_close_shows_both_packets(void **state)
+static void a_request_that_races_the_close_shows_both_packets(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
     reach(lab, 8, 2, AT_RESULT);
     assert_shows(lab, "─ FIN ─");
@@ -217,9 +209,8 @@ static enum style style_of(struct lab *lab, const char *name)
     return STYLE_TEXT;
 }
 
-static void a_healthy_idle_component_is_not_red(void **state)
+static void a_healthy_idle_component_is_not_red(void **)
 {
-    (void)state;
     struct lab *lab = /* a restarts, then b, so all users end up on a. */
         open_world("machine users-1\nmachine edge-1\nmachine chat-1\nmachine chat-2\n"
                    "add server a on chat-1 stack=netty websocket=yes\n"
@@ -240,9 +231,8 @@ static void a_healthy_idle_component_is_not_red(void **state)
     close_lab(lab);
 }
 
-static void faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them(void **state)
+static void faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them(void **)
 {
-    (void)state;
     struct lab *lab = open_world("machine users-1\nmachine app-1\nadd server web on app-1\n"
                                  "add client users on users-1 to=web op=http rate=50/s timeout=1s\n"
                                  "at 2s remove web\nat 2s add server web on app-1\n"
@@ -271,9 +261,8 @@ static void faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them(void
     close_lab(lab);
 }
 
-static void a_dead_cache_is_named_although_requests_succeed(void **state)
+static void a_dead_cache_is_named_although_requests_succeed(void **)
 {
-    (void)state;
     struct lab *lab =
         open_world("machine users-1\nmachine app-1\nmachine redis-1\nmachine db-1\n"
                    "add store cache on redis-1\nadd mysql db on db-1\n"
@@ -286,9 +275,8 @@ static void a_dead_cache_is_named_although_requests_succeed(void **state)
     close_lab(lab);
 }
 
-static void the_caption_does_not_blame_an_idle_resource_for_slow_requests(void **state)
+static void the_caption_does_not_blame_an_idle_resource_for_slow_requests(void **)
 {
-    (void)state;
     struct lab *lab = open_world("machine users-1\nmachine app-1\nadd server web on app-1\n"
                                  "add client users on users-1 to=web op=http rate=100/s\n"
                                  "at 2s link users-1 app-1 latency=300ms\n");

@@ -368,9 +368,8 @@ static void check_scene(struct lab *lab, const struct scene *scene)
 
 /* --- The tests -------------------------------------------------------------------------------- */
 
-static void every_screen_has_the_same_chrome(void **state)
+static void every_screen_has_the_same_chrome(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     for (const struct scene *scene = scenes; scene < scenes + sizeof scenes / sizeof *scenes;
@@ -396,9 +395,8 @@ static void every_screen_has_the_same_chrome(void **state)
     assert_int_equal(fault_count, 0);
 }
 
-static void every_screen_has_a_scene(void **state)
+static void every_screen_has_a_scene(void **)
 {
-    (void)state;
     /* The first needs a project and the second a socket, and the third has no key line. */
     static const char others[] = "project|served|embed";
     for (const struct screen *const *screen = screens; *screen; screen++) {
@@ -410,9 +408,8 @@ static void every_screen_has_a_scene(void **state)
     }
 }
 
-static void a_small_letter_names_the_capital_that_was_meant(void **state)
+static void a_small_letter_names_the_capital_that_was_meant(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, "#explore=persistence&step=try&tour=story");
     assert_shows(lab, "Shift-T  Free play");

@@ -8,9 +8,8 @@
 static char screen[65536];
 static struct sampled_world healthy, broken;
 
-static int open_worlds(void **state)
+static int open_worlds(void **)
 {
-    (void)state;
     sampled_run_commands(&healthy, REDIS_ORDERS " arrival=constant");
     sampled_run_until(&healthy, 14000);
     sampled_run_commands(&broken, REDIS_ORDERS " arrival=constant");
@@ -20,9 +19,8 @@ static int open_worlds(void **state)
     return 0;
 }
 
-static int close_worlds(void **state)
+static int close_worlds(void **)
 {
-    (void)state;
     sampled_close(&healthy);
     sampled_close(&broken);
     return 0;
@@ -69,9 +67,8 @@ static void assert_shows(const char *text, bool is_expected)
         fail_msg("%s: %s\n%s", is_expected ? "missing" : "shown", text, screen);
 }
 
-static void every_size_shows_the_same_values(void **state)
+static void every_size_shows_the_same_values(void **)
 {
-    (void)state;
     struct status_bar fixed = bar_of(&healthy, NULL);
     fixed.wrong_unit = STATUS_DUPLICATES;
     draw(&fixed, 120, 40);
@@ -97,9 +94,8 @@ static void every_size_shows_the_same_values(void **state)
     }
 }
 
-static void a_lesson_has_one_row_for_each_case(void **state)
+static void a_lesson_has_one_row_for_each_case(void **)
 {
-    (void)state;
     struct status_bar bar = bar_of(&healthy, NULL);
     bar.one_row = true;
     draw(&bar, 120, 40);
@@ -114,9 +110,8 @@ static void a_lesson_has_one_row_for_each_case(void **state)
     assert_shows("throughput", false);
 }
 
-static void a_phone_shows_the_two_fields_that_got_worse(void **state)
+static void a_phone_shows_the_two_fields_that_got_worse(void **)
 {
-    (void)state;
     struct status_bar bar = bar_of(&broken, NULL);
     draw(&bar, 40, 33);
     assert_shows("lost", true);
@@ -127,9 +122,8 @@ static void a_phone_shows_the_two_fields_that_got_worse(void **state)
     assert_shows("throughput\n", true);
 }
 
-static void a_hidden_field_has_no_number_and_no_history(void **state)
+static void a_hidden_field_has_no_number_and_no_history(void **)
 {
-    (void)state;
     struct sampled_world guessing = broken;
     struct status_bar bar = bar_of(&guessing, NULL);
     for (int i = 0; i < STATUS_FIELDS; i++)
@@ -142,9 +136,8 @@ static void a_hidden_field_has_no_number_and_no_history(void **state)
     }
 }
 
-static void a_backlog_that_drains_is_not_shown_as_a_share(void **state)
+static void a_backlog_that_drains_is_not_shown_as_a_share(void **)
 {
-    (void)state;
     struct sampled_world run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
     run.status.values[STATUS_THROUGHPUT] = 100;
@@ -167,9 +160,8 @@ static void a_backlog_that_drains_is_not_shown_as_a_share(void **state)
     assert_shows("70/s (83 sent)", true);
 }
 
-static void retries_and_failures_are_not_hidden_in_the_rates(void **state)
+static void retries_and_failures_are_not_hidden_in_the_rates(void **)
 {
-    (void)state;
     struct system_status status = healthy.status;
     struct status_bar bar = bar_of(&healthy, NULL);
     bar.cases[0].status = &status;
@@ -192,9 +184,8 @@ static void retries_and_failures_are_not_hidden_in_the_rates(void **state)
     assert_shows("(성공)", true);
 }
 
-static void throughput_says_what_it_counts(void **state)
+static void throughput_says_what_it_counts(void **)
 {
-    (void)state;
     struct sampled_world run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
     bar.measuring = true;
@@ -209,9 +200,8 @@ static void throughput_says_what_it_counts(void **state)
     assert_shows("publish p99", true);
 }
 
-static void one_slow_second_is_not_a_shortfall(void **state)
+static void one_slow_second_is_not_a_shortfall(void **)
 {
-    (void)state;
     struct system_status status = healthy.status, earlier = healthy.status;
     const struct status_history history = {&earlier, .count = 1};
     const struct status_bar bar = {.cases = {{&status, &history, ""}}, .case_count = 1};
@@ -226,9 +216,8 @@ static void one_slow_second_is_not_a_shortfall(void **state)
     assert_int_equal(status_style(&bar, &status, STATUS_THROUGHPUT), STYLE_WARN);
 }
 
-static void no_throughput_is_not_red_if_nothing_is_sent(void **state)
+static void no_throughput_is_not_red_if_nothing_is_sent(void **)
 {
-    (void)state;
     struct system_status status = {.response = STATUS_NO_RESPONSE};
     const struct status_bar bar = {.cases = {{&status, NULL, ""}}, .case_count = 1};
     assert_int_equal(status_style(&bar, &status, STATUS_THROUGHPUT), STYLE_STRONG);
@@ -236,9 +225,8 @@ static void no_throughput_is_not_red_if_nothing_is_sent(void **state)
     assert_int_equal(status_style(&bar, &status, STATUS_THROUGHPUT), STYLE_BAD);
 }
 
-static void capacity_keeps_its_resource(void **state)
+static void capacity_keeps_its_resource(void **)
 {
-    (void)state;
     struct sampled_world run = healthy;
     struct status_bar bar = bar_of(&run, &healthy);
     run.status.values[STATUS_CAPACITY] = 100;
@@ -302,9 +290,8 @@ static void assert_fits_and_does_not_move(struct status_bar bar, int columns, in
     }
 }
 
-static void nothing_is_cut_or_moves_at_any_width(void **state)
+static void nothing_is_cut_or_moves_at_any_width(void **)
 {
-    (void)state;
     for (int columns = 40; columns <= 200; columns++)
         for (int i = 0; i < 16; i++) {
             struct status_bar bar = bar_of(&healthy, i & 1 ? &healthy : NULL);
@@ -315,9 +302,8 @@ static void nothing_is_cut_or_moves_at_any_width(void **state)
         }
 }
 
-static void every_case_is_named_and_nothing_is_cut(void **state)
+static void every_case_is_named_and_nothing_is_cut(void **)
 {
-    (void)state;
     struct status_bar bar = bar_of(&broken, &healthy);
     draw(&bar, 80, 24);
     assert_shows("Power cut", true); /* Two rows have room for only one case. */

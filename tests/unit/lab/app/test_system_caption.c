@@ -70,9 +70,8 @@ static struct lab *play(const char *world, const char *commands)
     return lab;
 }
 
-static void the_caption_starts_with_the_root_cause(void **state)
+static void the_caption_starts_with_the_root_cause(void **)
 {
-    (void)state;
     static struct frame_context frame;
     static const struct {
         const char *world, *commands, *headline, *detail;
@@ -178,9 +177,8 @@ static void the_caption_starts_with_the_root_cause(void **state)
     assert_int_equal(failures, 0);
 }
 
-static void no_threads_are_offered_while_they_wait_on_a_dead_connection(void **state)
+static void no_threads_are_offered_while_they_wait_on_a_dead_connection(void **)
 {
-    (void)state;
     struct lab *lab = play("machine u\nmachine a\nmachine r\nadd store cache on r\n"
                            "add server web on a maxThreads=10 redis_client=lettuce sessions=cache\n"
                            "add client users on u to=web op=http rate=40/s people=20\n",
@@ -190,18 +188,16 @@ static void no_threads_are_offered_while_they_wait_on_a_dead_connection(void **s
     close_lab(lab);
 }
 
-static void a_loss_keeps_its_reason_after_the_setting_has_changed(void **state)
+static void a_loss_keeps_its_reason_after_the_setting_has_changed(void **)
 {
-    (void)state;
     struct lab *lab =
         play(ORDERS, "kill cache;run 1;start cache;run 3;set cache appendonly=yes;run 3");
     assert_shows(lab, "were lost because no RDB snapshot existed yet.");
     close_lab(lab);
 }
 
-static void a_partition_is_one_event_of_the_isolated_host(void **state)
+static void a_partition_is_one_event_of_the_isolated_host(void **)
 {
-    (void)state;
     struct lab *lab = play(QUEUE, "isolate worker-2;run 4");
     assert_shows(lab, "250 unacked  ");
     type(lab, "l");
@@ -215,9 +211,8 @@ static void a_partition_is_one_event_of_the_isolated_host(void **state)
     close_lab(lab);
 }
 
-static void the_timeline_names_a_fault_instead_of_its_command(void **state)
+static void the_timeline_names_a_fault_instead_of_its_command(void **)
 {
-    (void)state;
     struct lab *lab = play(SCENARIO_SHOP, "burn redis-1 100% for 30s;run 2");
     assert_shows(lab, "CPU contention at 2 s");
     close_lab(lab);
@@ -234,18 +229,16 @@ static void the_timeline_names_a_fault_instead_of_its_command(void **state)
     close_lab(lab);
 }
 
-static void a_full_disk_is_one_fault(void **state)
+static void a_full_disk_is_one_fault(void **)
 {
-    (void)state;
     struct lab *lab = play(SCENARIO_SHOP, "fill-disk mysql-1;run 5");
     assert_shows(lab, "Since the fault: ");
     assert_shows(lab, " s of downtime");
     close_lab(lab);
 }
 
-static void the_backlog_stays_known_without_a_kafka_majority(void **state)
+static void the_backlog_stays_known_without_a_kafka_majority(void **)
 {
-    (void)state;
     struct lab *lab =
         play("machine a\nmachine b\nmachine c\nmachine d\n"
              "add kafka k1 on a partitions=6 replication.factor=3\nadd kafka k2 on b join=k1\nadd "
@@ -262,9 +255,8 @@ static void the_backlog_stays_known_without_a_kafka_majority(void **state)
     close_lab(lab);
 }
 
-static void a_repaired_fault_is_not_charged_with_later_damage(void **state)
+static void a_repaired_fault_is_not_charged_with_later_damage(void **)
 {
-    (void)state;
     static const char *const later[] = {"set users rate=600/s;run 5",
                                         "burn mysql-1 100%;fail-answers web 100%;run 5",
                                         "set mysql-1 disk-speed=1%;run 5"};
@@ -278,9 +270,8 @@ static void a_repaired_fault_is_not_charged_with_later_damage(void **state)
     }
 }
 
-static void users_who_leave_miss_nothing(void **state)
+static void users_who_leave_miss_nothing(void **)
 {
-    (void)state;
     struct lab *lab = play(CHAT, "pause db for 100ms;at 2.09s set users connections=20;run 3");
     assert_true(deliveries_of(model_world(&lab->model), look_user(&lab->model.look)->id).withdrawn >
                 0);
@@ -289,9 +280,8 @@ static void users_who_leave_miss_nothing(void **state)
     close_lab(lab);
 }
 
-static void the_menu_locks_the_table_that_the_app_uses(void **state)
+static void the_menu_locks_the_table_that_the_app_uses(void **)
 {
-    (void)state;
     struct lab *lab = play(CHAT, "");
     tab_to(lab, "db");
     menu_run(lab, "f", "LOCK TABLE");

@@ -30,7 +30,7 @@ static void check_choices(const char *const *choices, unsigned count, const stru
     }
 }
 
-static void an_amount_selects_the_choice_that_includes_it(void **state)
+static void an_amount_selects_the_choice_that_includes_it(void **)
 {
     static const char *const korean[] = {"유실 없음", "한두 건", "수십~수백 건", "RDB처럼 수천 건"};
     static const char *const english[] = {"None at all", "One or two", "Tens to hundreds",
@@ -56,12 +56,11 @@ static void an_amount_selects_the_choice_that_includes_it(void **state)
                                       {"10시에 나가야 해요", UNRELATED},
                                       {"back in 10 min", UNRELATED},
                                       {"네", UNRELATED}};
-    (void)state;
     check_choices(korean, COUNT_OF(korean), rows, COUNT_OF(rows));
     check_choices(english, COUNT_OF(english), rows, COUNT_OF(rows));
 }
 
-static void particles_endings_and_spacing_do_not_matter(void **state)
+static void particles_endings_and_spacing_do_not_matter(void **)
 {
     static const char *const choices[] = {"힙", "GC", "CPU", "스레드 풀"};
     static const struct row rows[] = {{"스레드풀이요", 3},
@@ -90,11 +89,10 @@ static void particles_endings_and_spacing_do_not_matter(void **state)
                                       {"힙합 좋아요", UNRELATED},
                                       {"5번", UNRELATED},
                                       {"", UNRELATED}};
-    (void)state;
     check_choices(choices, COUNT_OF(choices), rows, COUNT_OF(rows));
 }
 
-static void a_distinctive_word_or_stem_names_a_choice(void **state)
+static void a_distinctive_word_or_stem_names_a_choice(void **)
 {
     static const char *const race[] = {"같은 연결에서 성공", "새 연결에서 성공", "실패"};
     static const struct row race_rows[] = {{"실패할 것 같아요", 2},
@@ -117,14 +115,13 @@ static void a_distinctive_word_or_stem_names_a_choice(void **state)
     static const char *const english[] = {"It succeeds on a new connection", "It fails"};
     static const struct row english_rows[] = {
         {"I think it will fail", 1}, {"new connection", 0}, {"it won't fail", UNCLEAR}};
-    (void)state;
     check_choices(race, COUNT_OF(race), race_rows, COUNT_OF(race_rows));
     check_choices(limit, COUNT_OF(limit), limit_rows, COUNT_OF(limit_rows));
     check_choices(heap, COUNT_OF(heap), heap_rows, COUNT_OF(heap_rows));
     check_choices(english, COUNT_OF(english), english_rows, COUNT_OF(english_rows));
 }
 
-static void components_are_read_completely_or_not_at_all(void **state)
+static void components_are_read_completely_or_not_at_all(void **)
 {
     static const char *const names[] = {"lb", "chat-1", "chat-2", "cache", "cache-2"};
     static const struct row rows[] = {{"lb랑 cache요", 9},
@@ -143,7 +140,6 @@ static void components_are_read_completely_or_not_at_all(void **state)
                                       {"lb나 cache", UNCLEAR},
                                       {"1번이랑 7번", UNCLEAR},
                                       {"잘 모르겠어요", UNRELATED}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         int64_t bits = 0;
         enum chat_match match = chat_match_components(rows[i].message, names, 5, &bits);
@@ -154,9 +150,8 @@ static void components_are_read_completely_or_not_at_all(void **state)
     }
 }
 
-static void small_talk_is_distinguished_from_sentences(void **state)
+static void small_talk_is_distinguished_from_sentences(void **)
 {
-    (void)state;
     assert_true(chat_is_pleasantry("넵 다음 가시죠"));
     assert_true(chat_is_pleasantry("수고하셨습니다~"));
     assert_true(chat_is_pleasantry("ok, let's move on"));

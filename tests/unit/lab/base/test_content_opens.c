@@ -13,9 +13,8 @@
  * tests wait for a private copy of the lessons. */
 static char root[] = "/tmp/outage-opens-XXXXXX";
 
-static int copy_lessons(void **state)
+static int copy_lessons(void **)
 {
-    (void)state;
     char lessons[CONTENT_PATH_BYTES], command[2 * CONTENT_PATH_BYTES];
     if (!mkdtemp(root) || !content_paths_home(SHELF_LESSONS, lessons))
         return -1;
@@ -23,17 +22,15 @@ static int copy_lessons(void **state)
     return system(command) || setenv("OUTAGE_DATA", root, 1) || chdir(root);
 }
 
-static int remove_lessons(void **state)
+static int remove_lessons(void **)
 {
-    (void)state;
     char command[64];
     text_printf(&TEXT_CLEARED(command), "rm -r %s", root);
     return system(command);
 }
 
-static void home_and_the_list_open_each_file_once(void **state)
+static void home_and_the_list_open_each_file_once(void **)
 {
-    (void)state;
     static const char *const files[] = {"lessons/order", "lessons/01-plug/en.md",
                                         "lessons/30-news-feed/ko.md", "lessons/blocks/jvm-heap.md",
                                         "lessons/experiments/spof.lab"};
@@ -58,9 +55,8 @@ static void home_and_the_list_open_each_file_once(void **state)
     }
 }
 
-static void a_changed_file_is_read_again(void **state)
+static void a_changed_file_is_read_again(void **)
 {
-    (void)state;
     free(input_file_read_content("lessons/book"));
     for (const char *letter = "ab"; *letter; letter++) {
         FILE *file = fopen("lessons/book", "r+");

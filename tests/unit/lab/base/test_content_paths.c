@@ -30,9 +30,8 @@ static void assert_shell(int status, const char *line, const char *expected)
 
 /* Creates two courses. Each has one lesson with the number of the first built-in lesson and one
  * with its name. */
-static int setup(void **state)
+static int setup(void **)
 {
-    (void)state;
     snprintf(root, sizeof root, "/tmp/outage-places-XXXXXX");
     if (!mkdtemp(root))
         return -1;
@@ -46,9 +45,8 @@ static int setup(void **state)
                  "echo '# other' | cat - a/worlds/one-redis.lab > a/worlds/two-redis.lab");
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-    (void)state;
     return shell("rm -r a data");
 }
 
@@ -68,9 +66,8 @@ static const struct content *find_user_content(const struct content *list, uint3
     return NULL;
 }
 
-static void user_content_is_listed_after_built_in_content(void **state)
+static void user_content_is_listed_after_built_in_content(void **)
 {
-    (void)state;
     uint32_t count, before, worlds;
     struct content *list = content_paths_list(SHELF_LESSONS, &before);
     assert_true(before >= 14);
@@ -101,9 +98,8 @@ static void user_content_is_listed_after_built_in_content(void **state)
     unsetenv("OUTAGE_WORLDS");
 }
 
-static void an_id_distinguishes_two_items_with_the_same_name(void **state)
+static void an_id_distinguishes_two_items_with_the_same_name(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {{"%s/a/lessons/01-plug", "01-plug@a"},
                                           {"%s/a/lessons/01-plug/", "01-plug@a"},
                                           {"%s/data/outage/lessons/01-mine", "01-mine@outage"},
@@ -123,9 +119,8 @@ static void an_id_distinguishes_two_items_with_the_same_name(void **state)
     assert_string_equal(id, "01-plug");
 }
 
-static void home_lists_user_lessons_separately(void **state)
+static void home_lists_user_lessons_separately(void **)
 {
-    (void)state;
     set_folder_variable("OUTAGE_LESSONS", "a/lessons");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
@@ -144,9 +139,8 @@ static void home_lists_user_lessons_separately(void **state)
     unsetenv("OUTAGE_LESSONS");
 }
 
-static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
+static void the_order_file_names_topics_and_skips_what_is_missing(void **)
 {
-    (void)state;
     struct topics topics;
     uint32_t count;
     assert_shell(
@@ -175,9 +169,8 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
     content_paths_free(list, count);
 }
 
-static void content_can_be_opened_by_name(void **state)
+static void content_can_be_opened_by_name(void **)
 {
-    (void)state;
     assert_shell(0, "$o run one-redis --until 1s", "writes sent");
     assert_shell(0, "$o run 01-plug", "writes sent");
     assert_shell(0, "$o rules alarm | head -3", "groups:");
@@ -195,9 +188,8 @@ static void content_can_be_opened_by_name(void **state)
 }
 
 /* The commands that `new` prints work as printed, in a folder that had no lessons. */
-static void a_new_lesson_is_created_in_the_current_folder(void **state)
+static void a_new_lesson_is_created_in_the_current_folder(void **)
 {
-    (void)state;
     assert_shell(
         0, "mkdir 'a b' && cd 'a b' && OUTAGE_DATA=$s $o new lesson fresh && $o new incident dark",
         "Next:");
@@ -213,9 +205,8 @@ static void a_new_lesson_is_created_in_the_current_folder(void **state)
     assert_shell(0, "rmdir c && rm -r 'a b'", ""); /* Nothing was left in c. */
 }
 
-static void a_new_world_runs_and_replaces_nothing(void **state)
+static void a_new_world_runs_and_replaces_nothing(void **)
 {
-    (void)state;
     assert_shell(0, "mkdir w && cd w && $o new world mine | sed -n 3p | sh", "20,051");
     assert_shell(0, "cd w && $o --lang ko new world other && $o run other", "worlds/other.lab");
     assert_shell(2, "cd w && echo '# kept' > worlds/mine.lab && $o new world mine", "mine.lab");
@@ -224,10 +215,9 @@ static void a_new_world_runs_and_replaces_nothing(void **state)
     assert_shell(0, "rm -r w", "");
 }
 
-static void no_name_hides_another_silently(void **state)
+static void no_name_hides_another_silently(void **)
 {
     char note[1000], word[CONTENT_PATH_BYTES];
-    (void)state;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         uint32_t count;
         struct content *list = content_paths_list((enum shelf)shelf, &count);
@@ -244,9 +234,8 @@ static void no_name_hides_another_silently(void **state)
     assert_shell(0, "rm a/worlds/taxi.lab", "");
 }
 
-static void a_copied_binary_has_all_its_content(void **state)
+static void a_copied_binary_has_all_its_content(void **)
 {
-    (void)state;
     set_folder_variable("XDG_DATA_HOME", "nothing");
     /* The program looks for its data up to four folders above itself. */
     assert_shell(0,

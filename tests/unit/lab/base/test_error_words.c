@@ -37,9 +37,8 @@ static void assert_korean(const char *message)
     }
 }
 
-static void an_invalid_value_error_says_what_to_write(void **state)
+static void an_invalid_value_error_says_what_to_write(void **)
 {
-    (void)state;
     for (unsigned unit = 0; unit < UNIT_COUNTED; unit++) {
         struct error error = {0};
         uint64_t number;
@@ -55,9 +54,8 @@ static void an_invalid_value_error_says_what_to_write(void **state)
     }
 }
 
-static void a_missing_file_is_reported_in_both_languages(void **state)
+static void a_missing_file_is_reported_in_both_languages(void **)
 {
-    (void)state;
     struct error error;
     char message[400];
     error_set(&error, ERROR_NO_FILE, 0, "x.lab", strerror(2), NULL, NULL);
@@ -68,9 +66,8 @@ static void a_missing_file_is_reported_in_both_languages(void **state)
 }
 
 /* The user's input is never mistaken for one of the program's own terms. */
-static void user_input_is_quoted_unchanged(void **state)
+static void user_input_is_quoted_unchanged(void **)
 {
-    (void)state;
     struct error error;
     char message[400];
     error_set(&error, ERROR_BAD_VALUE, 0, "number", "duration", "5ms", NULL);
@@ -78,9 +75,8 @@ static void user_input_is_quoted_unchanged(void **state)
     assert_string_equal(message, "invalid value `number`; write a duration with a unit, e.g. 5ms");
 }
 
-static void the_article_matches_the_following_noun(void **state)
+static void the_article_matches_the_following_noun(void **)
 {
-    (void)state;
     struct error error;
     char message[400];
     error_set(&error, ERROR_NO_METRICS, 0, "x", "alert", NULL, NULL);

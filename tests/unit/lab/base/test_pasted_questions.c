@@ -26,7 +26,7 @@ static const char *read_questions(const char *pasted)
     return summary;
 }
 
-static void each_layout_yields_its_questions(void **state)
+static void each_layout_yields_its_questions(void **)
 {
     static const char *const cases[][2] = {
         {"**참여자:** 가나다, 라마바\n\n### 가나다\n> Redis가 죽으면?\n\n* RDB란? 스냅샷\n* AOF는 "
@@ -66,16 +66,14 @@ static void each_layout_yields_its_questions(void **state)
          "wait?",
          "Bob,Ann,[Bob]Why shard?[Ann]Why wait?"},
         {"Ha\nMina", ""}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         assert_string_equal(read_questions(cases[i][0]), cases[i][1]);
 }
 
-static void only_questions_count_towards_the_limit(void **state)
+static void only_questions_count_towards_the_limit(void **)
 {
     static const char *const fillers[] = {"## Notes\n- Text.\n", "Text.\n", "## Why?\n"};
     static char pasted[40 * CHAT_LINES];
-    (void)state;
     for (size_t i = 0; i < sizeof fillers / sizeof *fillers; i++) {
         struct text text = TEXT_CLEARED(pasted);
         text_add(&text, "First?\n");
@@ -89,13 +87,12 @@ static void only_questions_count_towards_the_limit(void **state)
     }
 }
 
-static void a_topic_is_short_and_has_no_sentence_ending(void **state)
+static void a_topic_is_short_and_has_no_sentence_ending(void **)
 {
     static const char *const topics[] = {"Redis AOF", "Node.js and WebSocket", "다중 서버 세션",
                                          "Redis AOF and RDB on slow disks"};
     static const char *const statements[] = {"Redis was new.", "Thanks!", "Redis는 어렵다",
                                              "책을 정리했음", "Redis AOF and RDB on a slow disk"};
-    (void)state;
     for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
         assert_false(question_is_statement(topics[i]));
     for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)

@@ -2,7 +2,6 @@
  * Tests every caller against every target: the pairing works, or a message says what to do instead.
  */
 /* Tier: ci, exhaustive, slow. */
-#include <stdbool.h>
 
 #include "tests/unit/fixtures/command_line.h"
 
@@ -97,9 +96,8 @@ static char outcome(size_t caller, size_t target)
     return '!';
 }
 
-static void each_pairing_works_or_explains_itself(void **unused)
+static void each_pairing_works_or_explains_itself(void **)
 {
-    (void)unused;
     unsigned mismatches = 0;
     for (size_t caller = 0; caller < sizeof callers / sizeof *callers; caller++) {
         char found[TARGETS + 1] = "";

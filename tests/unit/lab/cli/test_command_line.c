@@ -3,9 +3,8 @@
 #include "lab/cli/manual.h"
 #include "tests/unit/fixtures/command_line.h"
 
-static void each_subcommand_has_its_help(void **unused)
+static void each_subcommand_has_its_help(void **)
 {
-    (void)unused;
     static const char *const commands[] = {"help serve", "serve -h", "serve --help"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         assert_int_equal(sh("$O %s --lang en", commands[i]), 0);
@@ -40,9 +39,8 @@ static size_t count_lines(const char *text)
 }
 
 /* This includes the options of subcommands that have their own option table. */
-static void each_option_appears_in_the_help(void **unused)
+static void each_option_appears_in_the_help(void **)
 {
-    (void)unused;
     assert_int_equal(
         sh("grep -rhoE '\\{\"[a-z-]+\", (required|no)_argument' lab | cut -d'\"' -f2 | "
            "sort -u | while read -r name; do "
@@ -53,9 +51,8 @@ static void each_option_appears_in_the_help(void **unused)
     assert_non_null(strstr(output, "--keep-values"));
 }
 
-static void help_fits_on_a_screen(void **unused)
+static void help_fits_on_a_screen(void **)
 {
-    (void)unused;
     static const char *const languages[] = {"en", "ko"};
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(sh("$O --help --lang %s", languages[i]), 0);
@@ -73,9 +70,8 @@ static void help_fits_on_a_screen(void **unused)
     }
 }
 
-static void the_overview_has_the_commands_of_a_learner_and_points_to_the_rest(void **unused)
+static void the_overview_has_the_commands_of_a_learner_and_points_to_the_rest(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O --help --lang en"), 0);
     assert_non_null(strstr(output, "capacity\n\nStart here:\n  outage  "));
     assert_non_null(strstr(output, "\n  outage on-call site-down  "));
@@ -85,9 +81,8 @@ static void the_overview_has_the_commands_of_a_learner_and_points_to_the_rest(vo
     assert_null(strstr(output, "--options"));
 }
 
-static void the_second_help_page_names_every_command_once(void **unused)
+static void the_second_help_page_names_every_command_once(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O help commands --lang en"), 0);
     assert_non_null(strstr(output, "\nMeasure a system:\n  run  "));
     assert_int_equal(
@@ -100,9 +95,8 @@ static void the_second_help_page_names_every_command_once(void **unused)
 }
 
 /* A newcomer's request or omission gets a response that says what to do. */
-static void typical_newcomer_input_gets_guidance(void **unused)
+static void typical_newcomer_input_gets_guidance(void **)
 {
-    (void)unused;
     static const struct {
         const char *line, *expected;
         int status;
@@ -137,9 +131,8 @@ static void typical_newcomer_input_gets_guidance(void **unused)
 }
 
 /* Words that are not a name are searched for, in either language. */
-static void help_finds_the_topics_of_lessons(void **unused)
+static void help_finds_the_topics_of_lessons(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O help split brain --lang en"), 0);
     assert_non_null(strstr(output, "outage 05-referees"));
     assert_int_equal(sh("$O help 복제 --lang en"), 0);
@@ -148,9 +141,8 @@ static void help_finds_the_topics_of_lessons(void **unused)
     assert_non_null(strstr(output, "there is no help on `splat brian`"));
 }
 
-static void a_missing_argument_gets_a_complete_example(void **unused)
+static void a_missing_argument_gets_a_complete_example(void **)
 {
-    (void)unused;
     unsigned checked = 0;
     for (const struct manual_row *row = manual; row->type != MANUAL_END; row++) {
         const struct manual_row *example = row;
@@ -166,9 +158,8 @@ static void a_missing_argument_gets_a_complete_example(void **unused)
     assert_in_range(checked, 8, 30);
 }
 
-static void kinds_and_help_come_from_the_tables(void **unused)
+static void kinds_and_help_come_from_the_tables(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O kinds --json"), 0);
     json_t *json = document();
     assert_true(json_array_size(json_object_get(json, "kinds")) > 3);

@@ -9,9 +9,8 @@
 
 #define DESTROYED WORLD "at 2s destroy redis-1\\nrun 4s\\n"
 
-static void the_report_opens_with_the_summary(void **state)
+static void the_report_opens_with_the_summary(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("printf '" DESTROYED "' | $O run - --set orders.arrival=constant | head -1"), 0);
     assert_string_equal(output, "Impact on users: 200 lost, 101 failed, does not recover\n");
@@ -20,13 +19,12 @@ static void the_report_opens_with_the_summary(void **state)
     assert_string_equal(output, "사용자 영향: 없음\n");
 }
 
-static void variants_get_one_table_and_the_rest_on_request(void **state)
+static void variants_get_one_table_and_the_rest_on_request(void **)
 {
     static const char script[] =
         WORLD "set orders arrival=constant\\nvariant plain\\n"
               "variant aof set cache appendonly=yes appendfsync=always\\nat 2s kill cache\\nat 3s "
               "start cache\\nrun 5s";
-    (void)state;
     assert_int_equal(sh("printf '%s' | $O run -", script), 0);
     assert_ptr_equal(
         strstr(output, "Impact on users  Lost  Failed  Downtime\nplain             200 "), output);
@@ -37,9 +35,8 @@ static void variants_get_one_table_and_the_rest_on_request(void **state)
     assert_non_null(strstr(output, "cache.keys"));
 }
 
-static void quiet_prints_what_was_asked_for(void **state)
+static void quiet_prints_what_was_asked_for(void **)
 {
-    (void)state;
     assert_int_equal(sh("printf '" DESTROYED "print orders.acked_lost' | $O run - --quiet "
                         "--set orders.arrival=constant --print world.acked_lost"),
                      0);
@@ -72,11 +69,10 @@ static void assert_world_is_healthy(const char *name)
     json_decref(run);
 }
 
-static void healthy_worlds_have_no_impact(void **state)
+static void healthy_worlds_have_no_impact(void **)
 {
     char *rest = NULL;
     unsigned count = 0;
-    (void)state;
     assert_int_equal(sh("ls worlds | sed -n 's/[.]lab$//p'"), 0);
     char *names = strdup(output);
     assert_non_null(names);

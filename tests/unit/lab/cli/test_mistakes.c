@@ -108,9 +108,8 @@ static const char *const errors[][3] = {
     {"at 1s kill web && ^strat web", "`start`", "`start`인가요"},
 };
 
-static void errors_name_the_cause_and_its_position(void **unused)
+static void errors_name_the_cause_and_its_position(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < ROW_COUNT(errors); i++) {
         assert_message("run --quiet", 2, errors[i][0], errors[i][1]);
         assert_message("run --quiet --lang ko", 2, errors[i][0], errors[i][2]);
@@ -133,9 +132,8 @@ static const char *const warnings[][3] = {
      "outcome named s", "반환하지 않고"},
 };
 
-static void a_likely_mistake_runs_with_one_warning(void **unused)
+static void a_likely_mistake_runs_with_one_warning(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < ROW_COUNT(warnings); i++) {
         assert_message("check", 0, warnings[i][0], warnings[i][1]);
         assert_message("run --quiet --lang ko", 0, warnings[i][0], warnings[i][2]);
@@ -164,9 +162,8 @@ static const char *const accepted[] = {
     "add client c on m to=own rate=5/s count=2\nrun 3s\nexpect sales.rows == 2",
 };
 
-static void correct_worlds_run_without_a_message(void **unused)
+static void correct_worlds_run_without_a_message(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < ROW_COUNT(accepted); i++)
         if (run_marked("run --quiet", accepted[i], (char[32]){0}) != 0 || output[0] != 0)
             fail_msg("%s\n%s", accepted[i], output);

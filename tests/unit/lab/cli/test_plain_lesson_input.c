@@ -2,11 +2,10 @@
 /* Tier: ci, costly. */
 #include "tests/unit/fixtures/command_line.h"
 
-static void plain_runs_commands_before_the_first_guess(void **state)
+static void plain_runs_commands_before_the_first_guess(void **)
 {
     static const char *const inputs[] = {"run 2s\nprint cache.keys\n\n",
                                          "]\nrun 2s\nprint cache.keys\n]\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
         assert_int_equal(sh("printf '%s' | OUTAGE_PROGRESS=$T/p%zu.db $O --plain 1", inputs[i], i),
                          0);
@@ -17,9 +16,8 @@ static void plain_runs_commands_before_the_first_guess(void **state)
 }
 
 /* A file in place of the folder also stops root, which a permission would not. */
-static void a_lesson_warns_that_progress_cannot_be_saved(void **state)
+static void a_lesson_warns_that_progress_cannot_be_saved(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("touch $T/file; OUTAGE_PROGRESS=$T/file/p.db $O --plain 1 </dev/null | head -1"), 0);
     assert_non_null(strstr(output, "rogress"));

@@ -15,13 +15,12 @@ static void assert_output_has(const char *part)
         fail_msg("`%s` is missing from: %s", part, output);
 }
 
-static void a_replaced_file_of_another_kind_is_backed_up(void **state)
+static void a_replaced_file_of_another_kind_is_backed_up(void **)
 {
     static const char *const commands[] = {
         "echo share shop.lab | $O --plain w.lab", "echo chart shop.lab | $O --plain w.lab",
         "$O run --quiet w.lab --share shop.lab",
         "{ cat w.lab; echo share shop.lab; } | $O run --quiet -"};
-    (void)state;
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         assert_int_equal(sh("cd $T; rm -f shop.*; " SMALL_WORLD "; echo older >shop.lab.bak;"
                             "echo mine >shop.lab; chmod 600 shop.lab; %s 2>&1",
@@ -36,9 +35,8 @@ static void a_replaced_file_of_another_kind_is_backed_up(void **state)
     }
 }
 
-static void a_file_that_cannot_be_backed_up_is_not_replaced(void **state)
+static void a_file_that_cannot_be_backed_up_is_not_replaced(void **)
 {
-    (void)state;
     assert_int_equal(sh("cd $T; " SMALL_WORLD "; seq 5000 >big; ulimit -f 4; trap '' XFSZ;"
                         "$O run --quiet w.lab --share big 2>&1"),
                      2);
@@ -63,10 +61,9 @@ static bool replace_with_size_limit(const char *path, int bytes, rlim_t max_byte
     return is_written;
 }
 
-static void a_hard_linked_file_survives_a_lack_of_space(void **state)
+static void a_hard_linked_file_survives_a_lack_of_space(void **)
 {
     char path[1024] = "";
-    (void)state;
     assert_int_equal(sh("cd $T; echo old >first; ln first second; printf %%s $T/first"), 0);
     text_add(&TEXT(path), output);
     assert_false(replace_with_size_limit(path, 50000, 4096));
@@ -78,9 +75,8 @@ static void a_hard_linked_file_survives_a_lack_of_space(void **state)
 }
 
 /* The export must exceed the stream's buffer, or it fails only when it is closed. */
-static void a_long_export_says_that_the_disk_is_full(void **state)
+static void a_long_export_says_that_the_disk_is_full(void **)
 {
-    (void)state;
     assert_int_equal(sh("export OUTAGE_PROGRESS=$T/progress.db;"
                         "$O progress import tests/released/progress-4.txt &&"
                         "test $($O progress export | wc -c) -gt 4096 &&"
@@ -89,7 +85,7 @@ static void a_long_export_says_that_the_disk_is_full(void **state)
     assert_output_has("cannot write `/dev/full`");
 }
 
-static void a_nul_byte_is_rejected_in_every_kind_of_file(void **state)
+static void a_nul_byte_is_rejected_in_every_kind_of_file(void **)
 {
     static const struct {
         const char *original, *file, *command;
@@ -106,7 +102,6 @@ static void a_nul_byte_is_rejected_in_every_kind_of_file(void **state)
         {"tests/released/sealed-0.15.0.txt", "", "open copy"},
         {"tests/released/progress-4.txt", "", "progress import copy"},
         {"$T/empty", "", "merge copy"}};
-    (void)state;
     assert_int_equal(sh("touch $T/empty"), 0);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         assert_int_not_equal(
@@ -118,9 +113,8 @@ static void a_nul_byte_is_rejected_in_every_kind_of_file(void **state)
     }
 }
 
-static void an_escaped_placeholder_survives_sharing(void **state)
+static void an_escaped_placeholder_survives_sharing(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("cd $T; printf '%%s\\n' 'world \"\\${host} ${n}\"' 'field n \"N\" 1 1..2' "
            "'machine a' 'run 1s' | $O run --quiet - --share s.lab && $O run s.lab && cat s.lab"),

@@ -22,9 +22,8 @@ static void assert_output_omits(const char *unwanted)
         fail_msg("`%s` in:\n%s", unwanted, output);
 }
 
-static void a_file_name_sends_no_escape_sequence(void **unused)
+static void a_file_name_sends_no_escape_sequence(void **)
 {
-    (void)unused;
     write_file("e\033[31m.lab", "wrong\n");
     write_file("g\033[31m.lab", "expect 1\n" WORLD);
     write_file("h\033[31m.lab", WORLD "expect c.acked < 0\n");
@@ -41,17 +40,15 @@ static void a_file_name_sends_no_escape_sequence(void **unused)
     assert_output_omits("\033");
 }
 
-static void json_is_valid_utf8(void **unused)
+static void json_is_valid_utf8(void **)
 {
-    (void)unused;
     write_file("cp\xC7\xD1.lab", WORLD);
     assert_int_equal(sh("$O run cp*.lab --json"), 0);
     assert_has("cp\\ufffd\\ufffd.lab");
 }
 
-static void csv_has_no_formula_and_is_read_back(void **unused)
+static void csv_has_no_formula_and_is_read_back(void **)
 {
-    (void)unused;
     write_file("=1+1\n.lab", WORLD);
     assert_int_equal(sh("$O sweep =1*.lab" SWEEP " --csv >a.csv && $O merge a.csv --csv | "
                         "cmp - a.csv && cat a.csv && $O merge a.csv --json"),
@@ -64,9 +61,8 @@ static void csv_has_no_formula_and_is_read_back(void **unused)
     assert_has("\n-1.5,");
 }
 
-static void a_symlink_out_of_the_folder_is_reported_but_not_read(void **unused)
+static void a_symlink_out_of_the_folder_is_reported_but_not_read(void **)
 {
-    (void)unused;
     assert_int_equal(sh("mkdir q && ln -s ../out.conf q/redis.conf"), 0);
     write_file("out.conf", "maxmemory 77mb\n");
     write_file("q/compose.yml",
@@ -82,9 +78,8 @@ static void a_symlink_out_of_the_folder_is_reported_but_not_read(void **unused)
     assert_has("maxmemory=77");
 }
 
-static void a_markdown_command_is_one_code_span(void **unused)
+static void a_markdown_command_is_one_code_span(void **)
 {
-    (void)unused;
     assert_int_equal(sh("mkdir 'p <b>d&'"), 0);
     write_file("p <b>d&/compose.yml", APP "    restart: ALWAYS\n");
     sh("$O review p\\ * --markdown");
@@ -92,12 +87,11 @@ static void a_markdown_command_is_one_code_span(void **unused)
     assert_has("ALWAYS");
 }
 
-static void a_mistyped_option_shows_no_password(void **unused)
+static void a_mistyped_option_shows_no_password(void **)
 {
     static const char *const options[] = {
         "--requirepass=canary", "--masterauth:canary", "--requirepasscanary",
         "--requirpas=canary",   "requirepass canary",  "--appendonly --requirepass=canary"};
-    (void)unused;
     for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
         char text[256];
         snprintf(text, sizeof text, APP "  r:\n    image: redis:7\n    command: redis-server %s\n",
@@ -108,7 +102,7 @@ static void a_mistyped_option_shows_no_password(void **unused)
     }
 }
 
-static void yaml_errors_report_their_line(void **unused)
+static void yaml_errors_report_their_line(void **)
 {
     static const char *const rows[][2] = {
         {APP "    restart: ALWAYS\n", "compose.yml:5: `ALWAYS` is not a restart policy"},
@@ -119,28 +113,24 @@ static void yaml_errors_report_their_line(void **unused)
         {APP "```\n", "compose.yml:5:1: invalid YAML: this line is a Markdown code fence"},
         {"services:\n  app:\n    image:\xC2\xA0nginx\n    restart: always\n",
          "compose.yml:3:11: invalid YAML: this is a no-break or full-width space (U+00A0)"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         import_as("compose.yml", rows[i][0], "");
         assert_has(rows[i][1]);
     }
 }
 
-static int create_folder(void **unused)
+static int create_folder(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : 1;
 }
 
-static int remove_folder(void **unused)
+static int remove_folder(void **)
 {
-    (void)unused;
     return sh("rm -r \"$PWD\"");
 }
 
-static void an_unused_list_of_topics_names_the_variable(void **state)
+static void an_unused_list_of_topics_names_the_variable(void **)
 {
-    (void)state;
     assert_int_equal(sh("mkdir -p data/lessons && cd data && echo 'Client: plug' >lessons/order && "
                         "$O check lessons/order"),
                      1);
@@ -148,9 +138,8 @@ static void an_unused_list_of_topics_names_the_variable(void **state)
     assert_output_omits("command");
 }
 
-static void yaml_in_another_encoding_is_recognized(void **state)
+static void yaml_in_another_encoding_is_recognized(void **)
 {
-    (void)state;
     sh("mkdir -p own/faq own/search");
     write_file("own/a.lab", "machine m\ncontrol x \"X\"\nvalue a \"A\"\nmeasure m.cpu \"CPU\"\n");
     write_file("own/faq/a.yaml", "- id: a\n  ko: \xC7\xD1\xB1\xDB\n");
@@ -160,9 +149,8 @@ static void yaml_in_another_encoding_is_recognized(void **state)
     assert_has("search/a.yaml:3: invalid UTF-8; save the file");
 }
 
-static void an_import_names_invisible_characters(void **state)
+static void an_import_names_invisible_characters(void **)
 {
-    (void)state;
     static const char *const rows[][3] = {
         {"nginx.conf", SITE("\u00A0 proxy_http_version 1.1;"),
          "nginx.conf:2: there is a no-break or other special space (U+00A0)"},

@@ -16,9 +16,9 @@
 #define MONITOR  HOSTS "add monitor m on a scrape_interval=20s scrape_timeout=15s\n"
 #define MARIADB  HOSTS "add mariadb p on a log_bin=on\n"
 #define BALANCED WEB "add balancer lb on b to=web\n"
-#define CHAT     DATABASE "add table t on db\nroute r \"insert t id\"\nadd server s on a websocket=yes "
-#define PHONES   "\nadd client u on b to=s op=ws connections=2 "
-#define SCALED   BALANCED "add hpa h on b target=web\nadd client u on b to=lb rate=5/s\n"
+#define CHAT DATABASE "add table t on db\nroute r \"insert t id\"\nadd server s on a websocket=yes "
+#define PHONES "\nadd client u on b to=s op=ws connections=2 "
+#define SCALED BALANCED "add hpa h on b target=web\nadd client u on b to=lb rate=5/s\n"
 
 /* Returns the exit status.  `output` has standard output and standard error. */
 static int run_outage(const char *arguments, const char *world)
@@ -41,9 +41,8 @@ static void expect_output(const char *expected)
 }
 
 /* Each world gets one warning on its last line, and none once that line also has the fix. */
-static void the_suggested_value_works(void **unused)
+static void the_suggested_value_works(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {HOSTS "add monitor m on a scrape_interval=7s scrape_timeout=8s", "scrape_timeout=7s"},
         {HOSTS "add monitor m on a group_by=name,name", "group_by=alertname"},
@@ -121,18 +120,16 @@ static void the_suggested_value_works(void **unused)
     }
 }
 
-static void a_negative_clock_offset_suggests_the_other_hosts(void **unused)
+static void a_negative_clock_offset_suggests_the_other_hosts(void **)
 {
-    (void)unused;
     assert_int_not_equal(run_outage("run", "machine a clock_offset=-2s"), 0);
     expect_output("set clock_offset=2s on the other hosts");
     assert_int_not_equal(run_outage("run", HOSTS "at 1s set b clock_offset=-150ms\nrun 2s"), 0);
     expect_output("set clock_offset=150ms on the other hosts");
 }
 
-static void a_later_line_may_enable_the_feature(void **unused)
+static void a_later_line_may_enable_the_feature(void **)
 {
-    (void)unused;
     static const char *const worlds[] = {
         BREAKER "set u breaker=yes\nrun 1s",
         CHAT "route=r" PHONES "catch_up=gap\nat 1s set s history=t history_route=r\nrun 2s",
@@ -153,9 +150,8 @@ static void a_later_line_may_enable_the_feature(void **unused)
     assert_string_equal(output, "");
 }
 
-static void a_later_command_may_break_a_setting(void **unused)
+static void a_later_command_may_break_a_setting(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {MONITOR "at 1s set m scrape_interval=3s\nrun 2s", "w.lab:4:13: warning: m: Prometheus"},
         {SCALED "at 1s remove lb\nat 2s set u to=web\nrun 3s", "w.lab:7:7: warning: h: new"},
@@ -174,9 +170,8 @@ static void a_later_command_may_break_a_setting(void **unused)
     expect_output("m is down and cannot restart: Prometheus rejects");
 }
 
-static void warnings_agree_with_the_run(void **unused)
+static void warnings_agree_with_the_run(void **)
 {
-    (void)unused;
     static const char *const effective[] = {"limit_req=\"rate=1r/s\"", "limit_conn=1",
                                             "proxy_next_upstream=off",
                                             "proxy_next_upstream_tries=1"};
@@ -204,9 +199,8 @@ static void warnings_agree_with_the_run(void **unused)
     assert_int_equal(count_in_output("applied more than once"), 0);
 }
 
-static void a_sweep_warns_once(void **unused)
+static void a_sweep_warns_once(void **)
 {
-    (void)unused;
     run_outage("sweep --seeds 2 --vary u.rate=1/s,2/s", BREAKER "run 1s");
     assert_int_equal(count_in_output("warning: "), 1);
     expect_output("without breaker=yes\n");
@@ -216,9 +210,8 @@ static void a_sweep_warns_once(void **unused)
     expect_output("[m.scrape_timeout=25s]");
 }
 
-static void a_repeated_line_warns_once(void **unused)
+static void a_repeated_line_warns_once(void **)
 {
-    (void)unused;
     run_outage("run --quiet", WEB "every 1s set web loops=3\nvariant x\nvariant y\nrun 5s");
     assert_string_equal(output,
                         "w.lab:4:18: warning: web: loops has no effect without model=eventloop\n");
@@ -229,9 +222,8 @@ static void a_repeated_line_warns_once(void **unused)
         output, "outage: --set: warning: web: loops has no effect without model=eventloop\n");
 }
 
-static void every_command_shows_warnings(void **unused)
+static void every_command_shows_warnings(void **)
 {
-    (void)unused;
     static const char *const commands[] = {"run", "run --csv", "check", "spof", "limit --seeds 1"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         run_outage(commands[i], BREAKER "set web service=200ms\nrun 1s");
@@ -248,9 +240,8 @@ static void every_command_shows_warnings(void **unused)
     assert_int_equal(count_in_output("Warning: web: loops has no effect"), 2);
 }
 
-static void the_summary_names_what_never_started(void **unused)
+static void the_summary_names_what_never_started(void **)
 {
-    (void)unused;
     run_outage("run",
                KAFKA "add monitor m on b scrape_interval=2s scrape_timeout=3s\n"
                      "add worker w on b from=k session-timeout=1s\n"
@@ -266,9 +257,8 @@ static void the_summary_names_what_never_started(void **unused)
     assert_int_equal(count_in_output("never started"), 0);
 }
 
-static void an_unmeasured_metric_has_no_value(void **unused)
+static void an_unmeasured_metric_has_no_value(void **)
 {
-    (void)unused;
     static const char *const unmeasured[] = {"u.duplicated",      "u.stale",        "u.deadlocks",
                                              "u.breaker_state",   "w.out_of_order", "api.stale",
                                              "api.breaker_state", "api.bus_down"};
@@ -295,9 +285,8 @@ static void an_unmeasured_metric_has_no_value(void **unused)
 
 #define HTTP_USERS WEB "add client u on b to=web rate=5/s\n"
 
-static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
+static void an_unmeasured_metric_keeps_its_name_in_every_output(void **)
 {
-    (void)unused;
     static const char *const names[] = {"u.unacked_kept",    "u.moved",      "u.duplicated",
                                         "u.stale",           "u.sql_errors", "u.deadlocks",
                                         "u.lock_timeouts",   "u.done",       "u.done_twice",
@@ -331,25 +320,22 @@ static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
     assert_int_equal(sh("grep -q '^outage_server_bus_down{' $T/w.om"), 0);
 }
 
-static void printing_a_component_lists_its_metrics(void **unused)
+static void printing_a_component_lists_its_metrics(void **)
 {
-    (void)unused;
     assert_int_equal(run_outage("run", HTTP_USERS "run 1s\nprint u a"), 0);
     expect_output("u.acked ");
     expect_output("a.cpu ");
 }
 
-static void a_metric_without_a_value_yet_is_null(void **unused)
+static void a_metric_without_a_value_yet_is_null(void **)
 {
-    (void)unused;
     const char *idle = WEB "add client u on b to=web rate=0/s\nrun 1s\nexpect u.latency_p99 < 1s";
     assert_int_equal(run_outage("run --json", idle), 1);
     expect_output("\"u.latency_p99\":null");
 }
 
-static void spring_properties_are_accepted(void **unused)
+static void spring_properties_are_accepted(void **)
 {
-    (void)unused;
     assert_int_equal(
         run_outage("run --print api.up --print db.up", DATABASE
                    "add server api on b calls=db breaker=yes server.tomcat.threads.max=53 "
@@ -363,9 +349,8 @@ static void spring_properties_are_accepted(void **unused)
     assert_int_equal(count_in_output("warning"), 0);
 }
 
-static void errors_suggest_a_working_alternative(void **unused)
+static void errors_suggest_a_working_alternative(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {WEB "set web backlog=4096", "`acceptCount`"},
         {WEB "set web queryTimeout=2s", "`calls_timeout`"},
@@ -383,9 +368,8 @@ static void errors_suggest_a_working_alternative(void **unused)
 }
 
 /* A sample design that is meant to fail may do so with a refused setting. */
-static void shipped_worlds_have_no_warnings(void **unused)
+static void shipped_worlds_have_no_warnings(void **)
 {
-    (void)unused;
     sh("for f in worlds/*.lab lessons/*/*.lab on-call/*/*.lab briefs/*/world.lab "
        "briefs/*/pass-*.lab; do $O run --quiet --until 1ms $f 2>&1; done | grep warning:");
     assert_string_equal(output, "");
@@ -397,9 +381,8 @@ static void shipped_worlds_have_no_warnings(void **unused)
              "add server web on b stack=tomcat maximumPoolSize=5\n"                                \
              "add client u on c to=web route=browse:80%,like:20% rate=20/s timeout=3s\n"
 
-static void reports_follow_the_routes_of_each_process(void **unused)
+static void reports_follow_the_routes_of_each_process(void **)
 {
-    (void)unused;
     assert_int_equal(run_outage("run", SHOP "add server idle on b maximumPoolSize=5\nrun 5s\n"), 0);
     assert_int_equal(count_in_output("no effect"), 1);
     expect_output("idle: maximumPoolSize has no effect");

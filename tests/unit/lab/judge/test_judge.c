@@ -42,9 +42,8 @@ static void judge_goal(struct judge_run *run, const char *change, struct judge_g
     finish_run(run, max_events);
 }
 
-static void a_failed_goal_has_the_same_cause_and_summary_in_any_slices(void **unused)
+static void a_failed_goal_has_the_same_cause_and_summary_in_any_slices(void **)
 {
-    (void)unused;
     static const uint64_t slices[] = {0, 1, 7, 20000};
     struct judge_run run = {0};
     uint64_t digest = 0;
@@ -64,9 +63,8 @@ static void a_failed_goal_has_the_same_cause_and_summary_in_any_slices(void **un
     judge_run_close(&run);
 }
 
-static void a_change_can_make_a_goal_hold_again_in_time(void **unused)
+static void a_change_can_make_a_goal_hold_again_in_time(void **)
 {
-    (void)unused;
     struct judge_run run = {0};
     struct judge_goal goal = {.fault_ns = FAULT_NS, .within_ns = 3 * SECOND_NS};
     judge_goal(&run, "set orders rate=50/s\nat 4500ms start cache", &goal,
@@ -76,9 +74,8 @@ static void a_change_can_make_a_goal_hold_again_in_time(void **unused)
     judge_run_close(&run);
 }
 
-static void a_rejected_change_names_its_line(void **unused)
+static void a_rejected_change_names_its_line(void **)
 {
-    (void)unused;
     struct judge_run run = {0};
     const struct judge_trial trial = make_trial(&run, "set orders rate=50/s\nset nobody rate=1/s");
     assert_false(judge_run_open(&run, &trial));
@@ -88,9 +85,8 @@ static void a_rejected_change_names_its_line(void **unused)
     assert_null(run.session);
 }
 
-static void a_failed_command_aborts_the_run_unless_it_is_ignored(void **unused)
+static void a_failed_command_aborts_the_run_unless_it_is_ignored(void **)
 {
-    (void)unused;
     struct judge_run run = {0};
     struct judge_trial trial = make_trial(&run, "at 5s kill cache");
     assert_true(judge_run_open(&run, &trial));
@@ -112,9 +108,8 @@ static void a_failed_command_aborts_the_run_unless_it_is_ignored(void **unused)
     judge_run_close(&run);
 }
 
-static void a_condition_reports_its_worst_variant(void **unused)
+static void a_condition_reports_its_worst_variant(void **)
 {
-    (void)unused;
     struct session *session = opened(WORLD "variant same\nvariant fast set orders rate=300/s\n"
                                            "variant faster set orders rate=400/s\nrun 1s\n");
     session_finish(session, TIME_NEVER);
@@ -131,9 +126,8 @@ static void a_condition_reports_its_worst_variant(void **unused)
     session_close(session);
 }
 
-static void every_goal_reads_and_or_and_not(void **unused)
+static void every_goal_reads_and_or_and_not(void **)
 {
-    (void)unused;
     static const struct {
         const char *condition;
         bool holds;
@@ -172,9 +166,8 @@ static void every_goal_reads_and_or_and_not(void **unused)
     judge_run_close(&run);
 }
 
-static void a_run_without_goals_has_the_root_cause(void **unused)
+static void a_run_without_goals_has_the_root_cause(void **)
 {
-    (void)unused;
     struct judge_run run = {0};
     struct judge_trial trial = make_trial(&run, NULL);
     trial.script = "machine a\nmachine b\nmachine c\nadd store cache on a\n"

@@ -18,10 +18,9 @@
 #define AT_LINE_1 " script: SHA, on @user_script:1.\r\n"
 
 /* A fake Redis that replies to every command with its last argument. */
-static struct script_bytes echo_last_argument(void *user, const struct script_bytes *argv,
-                                              uint32_t count, int protocol)
+static struct script_bytes echo_last_argument(void *, const struct script_bytes *argv,
+                                              uint32_t count, int)
 {
-    (void)user, (void)protocol;
     return argv[count - 1];
 }
 
@@ -73,9 +72,8 @@ static void assert_fails_with(const char *text, const char *expected)
         fail_msg("%s: %s", text, result.reply);
 }
 
-static void lua_values_are_converted_to_replies(void **state)
+static void lua_values_are_converted_to_replies(void **)
 {
-    (void)state;
     assert_ptr_equal(script_engine(), &lua_script_engine);
     assert_reply("return {KEYS[1],#ARGV,-3.9,true,false,{ok='x\\ny'},nil,4}",
                  "*6\r\n$3\r\nkey\r\n:2\r\n:-3\r\n:1\r\n$-1\r\n+x y\r\n");
@@ -88,7 +86,7 @@ static void lua_values_are_converted_to_replies(void **state)
                         "*5\r\n#f\r\n,3.5\r\n%1\r\n$1\r\na\r\n:1\r\n~1\r\n$1\r\nb\r\n(12\r\n");
 }
 
-static void each_reply_type_survives_a_round_trip(void **state)
+static void each_reply_type_survives_a_round_trip(void **)
 {
     static const char *const replies[] = {"+OK\r\n",
                                           "-WRONGTYPE no\r\n",
@@ -101,7 +99,6 @@ static void each_reply_type_survives_a_round_trip(void **state)
                                           "%1\r\n:1\r\n~1\r\n:2\r\n",
                                           "=6\r\ntxt:hi\r\n",
                                           "(123\r\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
         char text[200];
         snprintf(text, sizeof text,
@@ -112,9 +109,8 @@ static void each_reply_type_survives_a_round_trip(void **state)
     }
 }
 
-static void errors_name_script_and_line(void **state)
+static void errors_name_script_and_line(void **)
 {
-    (void)state;
     assert_reply("\nredis.call('-OOM full\\r\\n')",
                  "-OOM full script: SHA, on @user_script:2.\r\n");
     assert_reply("error('x')", "-ERR user_script:1: x" AT_LINE_1);
@@ -137,9 +133,8 @@ static void errors_name_script_and_line(void **state)
         assert_fails_with(writes[i], "Attempt to modify a readonly table");
 }
 
-static void libraries_return_the_same_bytes_as_redis(void **state)
+static void libraries_return_the_same_bytes_as_redis(void **)
 {
-    (void)state;
     assert_reply("return cmsgpack.pack(127,128,-33,{1,'x'},{a=true})",
                  "$13\r\n\x7f\xcc\x80\xd0\xdf\x92\x01\xa1x\x81\xa1"
                  "a\xc3\r\n");
@@ -155,9 +150,8 @@ static void libraries_return_the_same_bytes_as_redis(void **state)
 
 /* Uses random patterns and bytes. Each checksum is what redis-server returns for the same
  * script. */
-static void random_input_gives_the_same_checksums_as_redis(void **state)
+static void random_input_gives_the_same_checksums_as_redis(void **)
 {
-    (void)state;
     assert_reply(
         "math.randomseed(1) local P={'a','b','.','%a','%d','%S','[ab]','[^a]','[a-c]','[]]','"
         "[%d-]','*','+','-','?','(',')','()','^','$','%1','%2','%bab','%f[a]','%','[',']','%z"
@@ -184,16 +178,15 @@ static void random_input_gives_the_same_checksums_as_redis(void **state)
         "$40\r\n40a7291286504b2dbc1c5f56f8b0927d1524e180\r\n");
 }
 
-static void the_random_sequence_continues_between_calls(void **state)
+static void the_random_sequence_continues_between_calls(void **)
 {
-    (void)state;
     struct result first = run("return math.random(1000)");
     assert_string_equal(first.reply, ":397\r\n");
     struct result second = run_script_with("return math.random(1000)", 2, 1000, first.job.random);
     assert_string_equal(second.reply, ":841\r\n");
 }
 
-static void endless_scripts_stop(void **state)
+static void endless_scripts_stop(void **)
 {
     static const char *const endless[] = {
         "while true do pcall(function() while true do end end) end",
@@ -207,7 +200,6 @@ static void endless_scripts_stop(void **state)
         "local t={} for i=1,100 do t={t,t} end return cjson.encode(t)",
         "local t={} for i=1,100 do t={t,t,t,t} end return cmsgpack.pack(t)",
     };
-    (void)state;
     for (size_t i = 0; i < sizeof endless / sizeof *endless; i++) {
         struct result result = run_script_with(endless[i], 2, 100000, 0);
         if (result.status != SCRIPT_ENDLESS || *result.reply)
@@ -216,9 +208,8 @@ static void endless_scripts_stop(void **state)
     assert_int_equal(run_script_with("\n\nwhile true do end", 2, 1000, 0).job.line, 3);
 }
 
-static void oversized_and_deeply_nested_values_raise_errors(void **state)
+static void oversized_and_deeply_nested_values_raise_errors(void **)
 {
-    (void)state;
     assert_fails_with("return pcall(string.rep,'x',2^30)", "a script may use 64 MB");
     assert_fails_with("local s='x' while true do s=s..s end", "a script may use 64 MB");
     assert_fails_with("local function f() return 1+f() end f()", "stack overflow");
@@ -243,11 +234,10 @@ static void *run_repeatedly(void *out)
     return NULL;
 }
 
-static void calls_share_no_state(void **state)
+static void calls_share_no_state(void **)
 {
     struct result results[3];
     pthread_t threads[2];
-    (void)state;
     run_repeatedly(&results[2]);
     for (int i = 0; i < 200; i++) { /* More scripts than the compiled cache holds. */
         char text[32], expected[32];

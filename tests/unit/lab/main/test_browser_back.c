@@ -7,9 +7,8 @@
 #include "lab/main/page_bridge.h"
 #include "lab/modes/on_call/drill/advanced/advanced.h"
 
-static void an_unsaved_world_is_saved(void **state)
+static void an_unsaved_world_is_saved(void **)
 {
-    (void)state;
     struct where location = place_make();
     char path[PATH_OF + 64];
     assert_int_equal(setenv("XDG_DATA_HOME", location.folder, 1), 0);
@@ -29,9 +28,8 @@ static void an_unsaved_world_is_saved(void **state)
     place_remove(&location);
 }
 
-static void a_running_incident_warns_first(void **state)
+static void a_running_incident_warns_first(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(advanced_open(&lab->model, "1", 0));
     for (int i = 0; i < 600 && !shows(lab, "You have been paged."); i++) {
@@ -50,9 +48,8 @@ static void a_running_incident_warns_first(void **state)
     close_lab(lab);
 }
 
-static void a_host_keeps_a_guess_and_a_takeaway(void **state)
+static void a_host_keeps_a_guess_and_a_takeaway(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = begin_meeting(&location, SHORT_TOPIC);
     struct saved_sentence stored[4];
@@ -72,9 +69,8 @@ static void a_host_keeps_a_guess_and_a_takeaway(void **state)
     place_remove(&location);
 }
 
-static void a_guest_only_switches_the_round(void **state)
+static void a_guest_only_switches_the_round(void **)
 {
-    (void)state;
     const char *first_round_link = "#meeting=01-plug:plug&part=1&question=1&round=1";
     char address[LINE_BYTES] = "";
     struct lab *lab = open_lab(LANGUAGE_EN);

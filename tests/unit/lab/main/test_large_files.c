@@ -7,9 +7,8 @@
 #define TOO_LARGE "the file is too large; the limit is 32 MiB"
 #define COMMENTS  "yes '# a line that says nothing at all' | head -c "
 
-static void an_oversized_world_or_progress_file_is_rejected(void **unused)
+static void an_oversized_world_or_progress_file_is_rejected(void **)
 {
-    (void)unused;
     assert_int_equal(sh(COMMENTS "33554432 | $O run -"), 0);
     assert_int_equal(sh(COMMENTS "33554433 >big.lab; $O run big.lab"), 2);
     assert_non_null(strstr(output, TOO_LARGE));
@@ -19,15 +18,13 @@ static void an_oversized_world_or_progress_file_is_rejected(void **unused)
     assert_non_null(strstr(output, TOO_LARGE));
 }
 
-static void a_shared_run_may_be_larger(void **unused)
+static void a_shared_run_may_be_larger(void **)
 {
-    (void)unused;
     assert_int_equal(sh("{ echo made-with 0.4.0; " COMMENTS "34000000; } | $O run -"), 0);
 }
 
-static void an_oversized_lesson_or_incident_is_rejected(void **unused)
+static void an_oversized_lesson_or_incident_is_rejected(void **)
 {
-    (void)unused;
     assert_int_not_equal(sh("unset OUTAGE_DATA; $O new lesson big; " COMMENTS
                             "34000000 >>$(ls lessons/*/en.md); $O check lessons/*big"),
                          0);
@@ -38,15 +35,13 @@ static void an_oversized_lesson_or_incident_is_rejected(void **unused)
     assert_non_null(strstr(output, TOO_LARGE));
 }
 
-static int folder_make(void **unused)
+static int folder_make(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : -1;
 }
 
-static int folder_remove(void **unused)
+static int folder_remove(void **)
 {
-    (void)unused;
     return sh("rm -rf big.lab lessons on-call outage && rmdir \"$PWD\"");
 }
 

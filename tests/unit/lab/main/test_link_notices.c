@@ -7,9 +7,8 @@
 
 #define UNUSED "Part of the link was not used: "
 
-static void the_screen_reports_what_it_did_not_use(void **state)
+static void the_screen_reports_what_it_did_not_use(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"#grow-a-chat&changes=sockets", UNUSED "`changes=sockets`."},
         {"#grow-a-chat&level=0", UNUSED "`level=0`."},
@@ -44,9 +43,8 @@ static void the_screen_reports_what_it_did_not_use(void **state)
     close_lab(lab);
 }
 
-static void plain_mode_opens_a_level_and_reports_the_rest(void **state)
+static void plain_mode_opens_a_level_and_reports_the_rest(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"'#grow-a-chat&level=3&changes=bus,twin'", "level=3&changes=bus,twin&v="},
         {"'#grow-a-chat&level=2&lang=ko'", "레벨 2/6"},
@@ -66,9 +64,8 @@ static void plain_mode_opens_a_level_and_reports_the_rest(void **state)
     place_remove(&place);
 }
 
-static void plain_mode_gives_an_incident_the_seed_of_its_link(void **state)
+static void plain_mode_gives_an_incident_the_seed_of_its_link(void **)
 {
-    (void)state;
     static const char *const links[] = {"#01-error-pages", "#01-error-pages&seed=7"};
     static char outputs[2][32768];
     struct where place = place_make();
@@ -119,9 +116,8 @@ static void assert_older_links_open(struct lab *lab)
     assert_shows(lab, "caches=asks");
 }
 
-static void an_older_link_opens_without_the_parts_that_are_gone(void **state)
+static void an_older_link_opens_without_the_parts_that_are_gone(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_older_links_open(lab);
     host.is_page = true;
@@ -134,9 +130,8 @@ static void an_older_link_opens_without_the_parts_that_are_gone(void **state)
     close_lab(lab);
 }
 
-static void plain_mode_names_the_parts_that_are_gone_in_korean(void **state)
+static void plain_mode_names_the_parts_that_are_gone_in_korean(void **)
 {
-    (void)state;
     static char output[32768];
     struct where place = place_make();
     assert_int_equal(

@@ -200,23 +200,20 @@ static void assert_everything_is_restored(struct where *place)
     place_remove(place);
 }
 
-static void the_progress_file_restores_every_mode(void **state)
+static void the_progress_file_restores_every_mode(void **)
 {
-    (void)state;
     struct where place = copy_file(RELEASED "progress-0.14.0.db");
     assert_everything_is_restored(&place);
 }
 
-static void its_export_restores_every_mode(void **state)
+static void its_export_restores_every_mode(void **)
 {
-    (void)state;
     struct where place = import_text(RELEASED "progress-0.14.0.txt");
     assert_everything_is_restored(&place);
 }
 
-static void a_finished_chat_stays_passed(void **state)
+static void a_finished_chat_stays_passed(void **)
 {
-    (void)state;
     struct where place = place_make();
     import_into(&place,
                 "outage-progress 4\n"
@@ -233,9 +230,8 @@ static void a_finished_chat_stays_passed(void **state)
 }
 
 /* This file stores each fact of a level, and the learner's position, as a result record. */
-static void result_records_restore_the_level_and_the_position(void **state)
+static void result_records_restore_the_level_and_the_position(void **)
 {
-    (void)state;
     struct where place = import_text(RELEASED "progress-0.15.0.txt");
     struct lab *lab = start_program(&place);
     const struct design *design = design_of(&lab->model);
@@ -247,9 +243,8 @@ static void result_records_restore_the_level_and_the_position(void **state)
     place_remove(&place);
 }
 
-static void an_old_exit_still_returns_to_the_first_host(void **state)
+static void an_old_exit_still_returns_to_the_first_host(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"l 0 4\\nexit\\n", "redis-1"},
         {"l 0 8\\nssh typo\\nl 0 4\\nexit\\n", "redis-1"},
@@ -272,9 +267,8 @@ static void an_old_exit_still_returns_to_the_first_host(void **state)
     }
 }
 
-static void old_hashes_and_outcomes_get_their_present_records(void **state)
+static void old_hashes_and_outcomes_get_their_present_records(void **)
 {
-    (void)state;
     struct where place = place_make();
     import_into(&place, "outage-progress 3\n"
                         "attempt lesson=\"04-copy\" started=- step=5 seed=7 meeting=- "
@@ -313,9 +307,8 @@ static void assert_has_records(const char *migrated, char *released)
     }
 }
 
-static void a_file_and_its_export_give_the_same_records_once(void **state)
+static void a_file_and_its_export_give_the_same_records_once(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
         struct where opened = copy_file(formats[i].file), imported = import_text(formats[i].export);
         char *migrated = export_file(&opened), *released = read_released(formats[i].export);
@@ -333,9 +326,8 @@ static void a_file_and_its_export_give_the_same_records_once(void **state)
     }
 }
 
-static void ticks_and_unfinished_lessons_come_back(void **state)
+static void ticks_and_unfinished_lessons_come_back(void **)
 {
-    (void)state;
     struct where place = copy_file(RELEASED "progress-6.db");
     struct lab *lab = start_program(&place);
     enum language language = LANGUAGE_EN;
@@ -363,9 +355,8 @@ static pid_t open_in_child(const struct where *place, int failing_change, bool w
     return child;
 }
 
-static void a_kill_or_a_full_disk_at_any_write_loses_nothing(void **state)
+static void a_kill_or_a_full_disk_at_any_write_loses_nothing(void **)
 {
-    (void)state;
     struct where place = copy_file(RELEASED "progress-4.db");
     char *expected = export_file(&place);
     place_remove(&place);
@@ -384,9 +375,8 @@ static void a_kill_or_a_full_disk_at_any_write_loses_nothing(void **state)
     free(expected);
 }
 
-static void processes_that_open_an_old_file_at_once_migrate_it_once(void **state)
+static void processes_that_open_an_old_file_at_once_migrate_it_once(void **)
 {
-    (void)state;
     struct where place = import_text(RELEASED "progress-0.14.0.txt");
     char *expected = export_file(&place);
     place_remove(&place);
@@ -433,9 +423,8 @@ static const char *copy_summary(const struct where *place, const char *keys)
     return host.copied;
 }
 
-static void a_reworded_question_keeps_its_stored_numbers(void **state)
+static void a_reworded_question_keeps_its_stored_numbers(void **)
 {
-    (void)state;
     struct where place = import_edited(MEETING_0_11_0, "");
     assert_contains(run_outage(&place, "retro --lang en"),
                     "never saturate. The load rises to 4,400/s.");
@@ -448,9 +437,8 @@ static void a_reworded_question_keeps_its_stored_numbers(void **state)
     place_remove(&place);
 }
 
-static void a_missing_scenario_is_never_that_of_another_question(void **state)
+static void a_missing_scenario_is_never_that_of_another_question(void **)
 {
-    (void)state;
     struct where place = import_edited(MEETING_0_11_0, "/meeting-recap/d; /^counted lesson=\"08/d");
     assert_contains(run_outage(&place, "retro --lang en"), "not even `keep-alive`. Which of the");
     assert_contains(output, "> The load rises to 4,400/s.");
@@ -459,9 +447,8 @@ static void a_missing_scenario_is_never_that_of_another_question(void **state)
 }
 
 /* Editing the record has the same effect as editing the lesson after the meeting. */
-static void the_first_guess_stores_the_scenario_the_question_and_the_choices(void **state)
+static void the_first_guess_stores_the_scenario_the_question_and_the_choices(void **)
 {
-    (void)state;
     struct where played = place_make();
     struct lab *lab = begin_meeting(&played, "08-keep-alive:pauses");
     guess_of_three(lab, "1", "2", "2");
@@ -485,9 +472,8 @@ static void the_first_guess_stores_the_scenario_the_question_and_the_choices(voi
     place_remove(&place);
 }
 
-static void an_old_meeting_keeps_its_questions_and_takeaways(void **state)
+static void an_old_meeting_keeps_its_questions_and_takeaways(void **)
 {
-    (void)state;
     struct where place = copy_file(RELEASED "progress-5.db");
     assert_contains(run_outage(&place, "retro --lang ko"), "나 님, 다 님 (370건 차이)");
     assert_contains(output,
@@ -498,9 +484,8 @@ static void an_old_meeting_keeps_its_questions_and_takeaways(void **state)
 }
 
 /* The table is the stored one, whatever the experiment shows today. */
-static void a_meeting_keeps_its_comparison_and_its_prompt(void **state)
+static void a_meeting_keeps_its_comparison_and_its_prompt(void **)
 {
-    (void)state;
     struct where place = import_text(RELEASED "progress-0.9.0.txt");
     assert_contains(run_outage(&place, "retro --lang en"),
                     "* AOF                   119       11.1 MB\n");
@@ -509,9 +494,8 @@ static void a_meeting_keeps_its_comparison_and_its_prompt(void **state)
     place_remove(&place);
 }
 
-static void a_runner_up_and_a_related_question_stay_in_the_summary(void **state)
+static void a_runner_up_and_a_related_question_stay_in_the_summary(void **)
 {
-    (void)state;
     struct where place = import_edited(
         RELEASED "progress-0.14.0.txt",
         "/runner-up/s/words=\"\"/words=\"Use a replica.\"/; "

@@ -52,9 +52,8 @@ static bool is_item_open(struct lab *lab, const char *kind, const char *name, co
            (model->screen == &experiment_screen) == (strcmp(kind, "explore") == 0);
 }
 
-static void every_listed_name_opens_its_item(void **state)
+static void every_listed_name_opens_its_item(void **)
 {
-    (void)state;
     char kind[16], name[64], title[256], *rest;
     uint32_t experiments = 0, count;
     assert_prints(0, "o list", "\nbrief ");
@@ -78,9 +77,8 @@ static void every_listed_name_opens_its_item(void **state)
     close_lab(lab);
 }
 
-static void an_experiment_does_not_shadow_other_names(void **state)
+static void an_experiment_does_not_shadow_other_names(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"keep-alive", "/08-keep-alive"},
                                            {"spof", "/12-spof"},
                                            {"dirty-read", "/worlds/dirty-read.lab"}};
@@ -93,9 +91,8 @@ static void an_experiment_does_not_shadow_other_names(void **state)
     assert_prints(0, "echo y | o --plain '#dirty-read.explore'", "#explore=dirty-read");
 }
 
-static void a_drill_is_listed_and_other_commands_say_how_to_open_it(void **state)
+static void a_drill_is_listed_and_other_commands_say_how_to_open_it(void **)
 {
-    (void)state;
     assert_prints(0, "o list", "\ndrill     aof.drill            Turn on the AOF safely\n");
     assert_prints(1, "o --plain aof.drill </dev/null", "Drill: Turn on the AOF safely");
     assert_prints(2, "o run aof.drill", "open it with `outage drill aof.drill`");
@@ -104,9 +101,8 @@ static void a_drill_is_listed_and_other_commands_say_how_to_open_it(void **state
     assert_prints(2, "o aof", "Lessons\n");
 }
 
-static void an_unknown_word_is_searched_for_but_a_path_is_not(void **state)
+static void an_unknown_word_is_searched_for_but_a_path_is_not(void **)
 {
-    (void)state;
     assert_prints(2, "o rdb", "Lessons\n  outage 02-save-point ");
     assert_null(strstr(output, "did you mean"));
     assert_prints(2, "o live locations", "Lessons\n  outage 10-taxi ");
@@ -115,9 +111,8 @@ static void an_unknown_word_is_searched_for_but_a_path_is_not(void **state)
     assert_string_equal(strchr(output, '\n'), "\n");
 }
 
-static void the_experiment_template_passes_and_accepts_a_field_value(void **state)
+static void the_experiment_template_passes_and_accepts_a_field_value(void **)
 {
-    (void)state;
     assert_prints(0, "o new experiment a && o --lang ko new experiment b && o check",
                   "2 passed, 0 failed");
     assert_null(strstr(output, "warning"));
@@ -125,9 +120,8 @@ static void the_experiment_template_passes_and_accepts_a_field_value(void **stat
     assert_prints(2, "o new experiment plug", "already exists");
 }
 
-static void a_search_result_opens_the_lesson_where_the_term_is(void **state)
+static void a_search_result_opens_the_lesson_where_the_term_is(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     type(lab, "/TIME_WAIT");
     press(lab, KEY_CODE_ENTER);
@@ -148,9 +142,8 @@ static void a_search_result_opens_the_lesson_where_the_term_is(void **state)
     close_lab(lab);
 }
 
-static void a_descriptive_alias_opens_its_lesson(void **state)
+static void a_descriptive_alias_opens_its_lesson(void **)
 {
-    (void)state;
     static const char *const aliases[][2] = {{"redis-restart", "01-plug"},
                                              {"redis-rdb", "02-save-point"},
                                              {"redis-aof", "03-log"},
@@ -179,9 +172,8 @@ static void a_descriptive_alias_opens_its_lesson(void **state)
     assert_prints(0, "echo quit | o --plain redis-restart", "Redis restarts and data loss");
 }
 
-static void a_world_keeps_a_name_that_is_also_an_alias(void **state)
+static void a_world_keeps_a_name_that_is_also_an_alias(void **)
 {
-    (void)state;
     assert_prints(0,
                   "mkdir worlds && echo 'machine my-host' > worlds/redis-aof.lab && "
                   "echo 'show my-host' | o --plain redis-aof",
@@ -189,9 +181,8 @@ static void a_world_keeps_a_name_that_is_also_an_alias(void **state)
     assert_null(strstr(output, "Redis AOF and fsync"));
 }
 
-static void an_advanced_brief_has_an_address_and_a_title(void **state)
+static void an_advanced_brief_has_an_address_and_a_title(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     char text[LINE_BYTES];
     assert_true(open_item(&lab->model, "shop-sessions", 0));

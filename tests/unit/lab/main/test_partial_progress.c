@@ -26,9 +26,8 @@ static bool has_passed_brief(struct lab *lab)
     return has_passed;
 }
 
-static void only_the_last_level_passes_the_brief(void **state)
+static void only_the_last_level_passes_the_brief(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     const struct design *design = open_stored_level(lab);
@@ -55,9 +54,8 @@ static void only_the_last_level_passes_the_brief(void **state)
     place_remove(&place);
 }
 
-static void the_last_level_needs_the_goals_of_the_earlier_ones(void **state)
+static void the_last_level_needs_the_goals_of_the_earlier_ones(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     location_go(&lab->model, "#" PATH_BRIEF_ID "&level=4&changes=fix1,fix2,fix3,fix4");
@@ -71,9 +69,8 @@ static void the_last_level_needs_the_goals_of_the_earlier_ones(void **state)
     place_remove(&place);
 }
 
-static void the_first_real_level_does_not_pass_the_brief(void **state)
+static void the_first_real_level_does_not_pass_the_brief(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     open_stored_level(lab);
@@ -121,7 +118,7 @@ static void play_until_pass(const char *id, const char *const *lines, pass_check
     place_remove(&place);
 }
 
-static void a_repaired_incident_passes_only_after_its_test(void **state)
+static void a_repaired_incident_passes_only_after_its_test(void **)
 {
     static const char *const lines[] = {"ssh app-1",
                                         "test",
@@ -129,16 +126,14 @@ static void a_repaired_incident_passes_only_after_its_test(void **state)
                                         "systemctl restart chat",
                                         "wait",
                                         NULL};
-    (void)state;
     play_until_pass("site-down", lines, has_passed_incident);
 }
 
-static void a_drill_passes_only_after_its_final_fault(void **state)
+static void a_drill_passes_only_after_its_final_fault(void **)
 {
     static const char *const lines[] = {
         "test", "undo", "redis-cli CONFIG SET appendonly yes", "wait", "redis-cli CONFIG REWRITE",
         NULL};
-    (void)state;
     play_until_pass("aof", lines, has_passed_aof_drill);
 }
 
@@ -149,9 +144,8 @@ static bool has_finished_every_topic(struct lab *lab)
     return path_count_stories_if_finished(&lab->model) > 0;
 }
 
-static void a_topic_needs_its_tour_and_its_answer(void **state)
+static void a_topic_needs_its_tour_and_its_answer(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     const struct path_topic *topic = path_list_topics(&lab->model)->topics;

@@ -179,16 +179,14 @@ static unsigned walk_levels(uint64_t seed, size_t step_count, int rounds)
     return passes;
 }
 
-static void the_real_levels_reopen_after_every_change(void **state)
+static void the_real_levels_reopen_after_every_change(void **)
 {
-    (void)state;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++)
         walk_levels(seed, COUNT_OF(level_steps) - LEVEL_RUNNING_STEPS, 1);
 }
 
-static void small_levels_reopen_after_every_run_and_pass(void **state)
+static void small_levels_reopen_after_every_run_and_pass(void **)
 {
-    (void)state;
     unsigned passes = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++)
         passes += walk_levels(seed, COUNT_OF(level_steps), 2);
@@ -283,11 +281,10 @@ static void take_incident_step(struct walk *walk, const char *keys, const char *
     walk_compare(walk);
 }
 
-static void an_incident_reopens_after_every_command_and_edit(void **state)
+static void an_incident_reopens_after_every_command_and_edit(void **)
 {
     static struct walk walk;
     size_t deck[DECK_MAX];
-    (void)state;
 
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         size_t stored_steps = 0;

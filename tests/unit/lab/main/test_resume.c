@@ -15,9 +15,8 @@ static int use_short_course(void **state)
 }
 
 /* With time slices, the program leaves the decision's runs for later, and they are not needed. */
-static void a_decision_resumes_with_its_response(void **state)
+static void a_decision_resumes_with_its_response(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     lab->model.slices = true;

@@ -17,9 +17,8 @@ static void assert_has_text(const char *text, const char *expected)
 
 /* --- The price table -------------------------------------------------------------------------- */
 
-static void a_machine_costs_the_cheapest_row_that_fits_it(void **state)
+static void a_machine_costs_the_cheapest_row_that_fits_it(void **)
 {
-    (void)state;
     assert_true(prices_read(&prices, "p.lab",
                             "# Source: our cloud, 2027-01-02\r\n"
                             "price cores=8 ram=4GiB 50 USD 70,000 KRW\r\n"
@@ -32,9 +31,8 @@ static void a_machine_costs_the_cheapest_row_that_fits_it(void **state)
     assert_null(price_of(&prices, 3, 5 * GIB));
 }
 
-static void an_invalid_table_reports_the_position_and_gives_no_price(void **state)
+static void an_invalid_table_reports_the_position_and_gives_no_price(void **)
 {
-    (void)state;
     static const char *const invalid_tables[][2] = {
         {"# nothing\n", "p.lab:1:1: the price table is empty"},
         {"price cores=2 ram=1GiB 7 USD 9 KRW\n prize",
@@ -84,9 +82,8 @@ static const char *run_report(const struct where *location)
     return said;
 }
 
-static void the_report_names_each_machine_and_the_source(void **state)
+static void the_report_names_each_machine_and_the_source(void **)
 {
-    (void)state;
     struct where location = place_make();
     write_test_file(&location, "w.lab",
                     "machine both ram=1GiB\nmachine empty ram=3GiB\nmachine huge cores=64\n"
@@ -109,7 +106,7 @@ static void the_report_names_each_machine_and_the_source(void **state)
 }
 
 /* The server sends 930 GB a month and receives 1,410 GB, so 1 TB lasts for 43% of the month. */
-static void only_the_traffic_beyond_the_allowance_is_billed(void **state)
+static void only_the_traffic_beyond_the_allowance_is_billed(void **)
 {
     static const char *const cases[][3] = {
         {"6TB", "", "== $0"},
@@ -118,7 +115,6 @@ static void only_the_traffic_beyond_the_allowance_is_billed(void **state)
         {"1TB", "machine small ram=1GiB\n", "~= $48 within 5%"}};
     char text[512];
     struct where location = place_make();
-    (void)state;
     assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         text_printf(&TEXT(text),
@@ -141,9 +137,8 @@ static void only_the_traffic_beyond_the_allowance_is_billed(void **state)
 }
 
 /* Each of 1,000 polls a second gets 359 B with TCP and IP, which is 930 GB in 30 days. */
-static void only_the_traffic_to_clients_since_the_mark_is_billed(void **state)
+static void only_the_traffic_to_clients_since_the_mark_is_billed(void **)
 {
-    (void)state;
     struct where location = place_make();
     write_test_file(&location, "w.lab",
                     "machine web-1 cores=4 ram=16GiB\nmachine phones\n"
@@ -189,9 +184,8 @@ static struct lab *open_sandbox_with_redis(enum language language)
     return lab;
 }
 
-static void the_cost_in_the_diagram_follows_each_edit(void **state)
+static void the_cost_in_the_diagram_follows_each_edit(void **)
 {
-    (void)state;
     struct lab *lab = open_sandbox_with_redis(LANGUAGE_EN);
     assert_shows(lab, "$7/month");
     command(lab, "set m ram=2GiB");
@@ -218,9 +212,8 @@ static void the_cost_in_the_diagram_follows_each_edit(void **state)
     close_lab(lab);
 }
 
-static void without_a_price_table_no_cost_is_shown(void **state)
+static void without_a_price_table_no_cost_is_shown(void **)
 {
-    (void)state;
     assert_int_equal(setenv("OUTAGE_PRICES", "/dev/null", 1), 0);
     prices_reset();
     struct lab *lab = open_sandbox_with_redis(LANGUAGE_EN);

@@ -7,10 +7,8 @@
 
 static char report_text[ANSWER_BYTES];
 
-static void capture_report(void *user, int variant, const char *text)
+static void capture_report(void *, int, const char *text)
 {
-    (void)user;
-    (void)variant;
     snprintf(report_text, sizeof report_text, "%s", text);
 }
 
@@ -43,9 +41,8 @@ static void assert_report_truncated(const char *script, const char *report, cons
     }
 }
 
-static void a_report_on_thousands_of_machines_is_truncated(void **state)
+static void a_report_on_thousands_of_machines_is_truncated(void **)
 {
-    (void)state;
     static char script[100000];
     struct text text = TEXT(script);
     for (unsigned i = 0; i < 3200; i++)
@@ -53,9 +50,8 @@ static void a_report_on_thousands_of_machines_is_truncated(void **state)
     assert_report_truncated(script, "report machines", "machine ", 3200);
 }
 
-static void a_report_on_thousands_of_partitions_is_truncated(void **state)
+static void a_report_on_thousands_of_partitions_is_truncated(void **)
 {
-    (void)state;
     char script[1000];
     struct text text = TEXT(script);
     text_add(&text, "machine kafka-1\n");

@@ -18,9 +18,8 @@ static int run_rules(const char *alerts, const char *shell_suffix)
     return shell_run(line, said, sizeof said);
 }
 
-static void rules_use_the_exporters_metric_names(void **unused)
+static void rules_use_the_exporters_metric_names(void **)
 {
-    (void)unused;
     static const char *const lines[] = {
         "      - alert: link\n"
         "        expr: 'redis_master_link_up{name=\"copy\"} == 0 or up{name=\"copy\"} == 0'\n"
@@ -45,9 +44,8 @@ static void rules_use_the_exporters_metric_names(void **unused)
 }
 
 /* If promtool is installed, it must accept the file. */
-static void promtool_accepts_the_rules_file(void **unused)
+static void promtool_accepts_the_rules_file(void **)
 {
-    (void)unused;
     const char *promtool = getenv("OUTAGE_PROMTOOL");
     char line[512];
     snprintf(line, sizeof line, "test -x '%s'", promtool ? promtool : "");
@@ -63,9 +61,8 @@ static void promtool_accepts_the_rules_file(void **unused)
     assert_int_equal(status, 0);
 }
 
-static void a_world_without_alerts_has_no_rules(void **unused)
+static void a_world_without_alerts_has_no_rules(void **)
 {
-    (void)unused;
     assert_int_equal(run_rules("", "2>&1"), 2);
     assert_non_null(strstr(said, "no alert is defined"));
     assert_int_equal(run_rules("alert x \"copy.kyes > 1\"", "2>&1"), 2);
@@ -87,9 +84,8 @@ static int export_samples(const char *script, const char *command)
     return shell_run(line, said, sizeof said);
 }
 
-static void samples_match_what_exporters_report(void **unused)
+static void samples_match_what_exporters_report(void **)
 {
-    (void)unused;
     static const char *const lines[] = {
         "# TYPE up gauge\n",
         "up{name=\"cache\"} 1 2\nup{name=\"cache\"} 0 3\nup{name=\"cache\"} 1 4\n",
@@ -110,9 +106,8 @@ static void samples_match_what_exporters_report(void **unused)
 }
 
 /* The last value of each second is the same in both files, and rewound samples are in neither. */
-static void samples_match_the_csv_output(void **unused)
+static void samples_match_the_csv_output(void **)
 {
-    (void)unused;
     assert_int_equal(
         export_samples(
             "watch cache.keys\\nrun 3s\\nrewind 2s\\nset orders.rate=1000/s\\nrun 2s",
@@ -121,9 +116,8 @@ static void samples_match_the_csv_output(void **unused)
         0);
 }
 
-static void promtool_accepts_the_samples(void **unused)
+static void promtool_accepts_the_samples(void **)
 {
-    (void)unused;
     if (shell_run("test -x \"$OUTAGE_PROMTOOL\"", said, sizeof said) != 0)
         skip();
     assert_int_equal(

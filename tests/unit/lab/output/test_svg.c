@@ -30,10 +30,9 @@ static void close_document(struct svg *svg)
     fclose(svg->file);
 }
 
-static void test_markup_is_escaped(void **state)
+static void test_markup_is_escaped(void **)
 {
     struct svg svg;
-    (void)state;
     open_document(&svg, "a < b & \"c\" > d");
     svg_text(&svg, 1, 2.25, SVG_END, 24, SVG_TEXT_COLOUR, "전원 <b>\x01\xff");
     close_document(&svg);
@@ -55,9 +54,8 @@ static void check_axis(enum unit unit, int64_t min, int64_t max, int64_t to, int
     assert_int_equal(axis.step, step);
 }
 
-static void test_steps_are_round(void **state)
+static void test_steps_are_round(void **)
 {
-    (void)state;
     check_axis(UNIT_COUNT, 0, 0, 1, 1);
     check_axis(UNIT_COUNT, 0, 5, 5, 1);
     check_axis(UNIT_COUNT, 0, 42298, 50000, 10000);
@@ -69,7 +67,7 @@ static void test_steps_are_round(void **state)
     assert_true(wide.from < 0 && wide.to > 0 && (wide.to - wide.from) / wide.step <= 7);
 }
 
-static void test_values_are_drawn_at_their_position(void **state)
+static void test_values_are_drawn_at_their_position(void **)
 {
     struct svg_plot plot = {.left = 100,
                             .top = 50,
@@ -79,7 +77,6 @@ static void test_values_are_drawn_at_their_position(void **state)
                             .y = svg_axis_of(UNIT_COUNT, 0, 40, 4)};
     const struct svg_point points[] = {{0, 0}, {1, SVG_GAP}, {5 * (int64_t)SECOND_NS, 40}};
     struct svg svg;
-    (void)state;
     open_document(&svg, NULL);
     svg_curve(&svg, &plot, 1, points, 3, SVG_LINE);
     close_document(&svg);
@@ -111,12 +108,11 @@ static void assert_svg_contains(const char *expected)
 #define AT_ZERO ",636"
 
 /* The output is byte-identical on every computer. */
-static void test_a_tiny_world_matches_the_golden_file(void **state)
+static void test_a_tiny_world_matches_the_golden_file(void **)
 {
     const char *update = getenv("OUTAGE_GOLDEN");
     const char *path = OUTAGE_SOURCE_DIR "/tests/term/golden/chart.svg";
     static char golden[16384];
-    (void)state;
     render_chart(TINY_WORLD "at 4s power-cut redis-1\nat 6s power-on redis-1\nrun 10s\n",
                  LANGUAGE_EN);
     FILE *file = fopen(path, update && strcmp(update, "update") == 0 ? "w+" : "r");
@@ -131,9 +127,8 @@ static void test_a_tiny_world_matches_the_golden_file(void **state)
 }
 
 /* The time axis runs from pixel 66.9 to 1220, so 4.5 s is at 585.8. */
-static void test_marks_are_drawn_at_their_time(void **state)
+static void test_marks_are_drawn_at_their_time(void **)
 {
-    (void)state;
     render_chart(TINY_WORLD "at 4500ms power-cut redis-1\nrun 10s\n", LANGUAGE_KO);
     assert_svg_contains("<line x1=\"585.8\"");
     assert_svg_contains(">power-cut redis-1</text>");
@@ -142,27 +137,24 @@ static void test_marks_are_drawn_at_their_time(void **state)
 }
 
 /* 150 ms of an hour is far less than a pixel. */
-static void test_short_dip_is_kept(void **state)
+static void test_short_dip_is_kept(void **)
 {
-    (void)state;
     render_chart(TINY_WORLD "at 30min power-cut redis-1\nat 1800150ms power-on redis-1\nrun 1h\n",
                  LANGUAGE_EN);
     assert_svg_contains(AT_ZERO);
     free(svg_output);
 }
 
-static void test_rewound_data_is_omitted(void **state)
+static void test_rewound_data_is_omitted(void **)
 {
-    (void)state;
     render_chart(TINY_WORLD "run 2s\npower-cut redis-1\nrun 3s\nrewind 1s\nrun 3s\n", LANGUAGE_EN);
     assert_null(strstr(svg_output, "power-cut"));
     assert_null(strstr(svg_output, AT_ZERO));
     free(svg_output);
 }
 
-static void test_variants_are_labeled(void **state)
+static void test_variants_are_labeled(void **)
 {
-    (void)state;
     render_chart(TINY_WORLD "variant a\nvariant b\nat 1s b: power-cut redis-1\nrun 2s\n",
                  LANGUAGE_EN);
     assert_svg_contains(">a</text>");
@@ -172,9 +164,8 @@ static void test_variants_are_labeled(void **state)
 }
 
 /* Lost data is red and data at risk is amber. The text below the curves matches the screen's. */
-static void test_colors_and_text_match_the_screen(void **state)
+static void test_colors_and_text_match_the_screen(void **)
 {
-    (void)state;
     render_chart("machine app-1\nmachine redis-1\nadd store cache on redis-1 save=\"\"\n"
                  "add server web on app-1 calls=cache calls_op=set calls_keys=unique\n"
                  "add client users on app-1 to=web op=http rate=100/s arrival=constant\n"

@@ -2,9 +2,8 @@
 /* Tier: ci, costly. */
 #include "tests/unit/fixtures/network_pictures.h"
 
-static void a_host_without_power_sends_nothing(void **state)
+static void a_host_without_power_sends_nothing(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     skip_to_question(lab, 1);
     assert_int_equal(times_drawn(lab, "? connections open"), 1);
@@ -19,9 +18,8 @@ static void a_host_without_power_sends_nothing(void **state)
     close_lab(lab);
 }
 
-static void a_new_connection_doubles_the_latency(void **state)
+static void a_new_connection_doubles_the_latency(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     skip_to_question(lab, 2);
     assert_draws(lab, "? ms per request");
@@ -35,9 +33,8 @@ static void a_new_connection_doubles_the_latency(void **state)
     close_lab(lab);
 }
 
-static void all_three_protocols_are_drawn(void **state)
+static void all_three_protocols_are_drawn(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     skip_to_question(lab, 3);
     static const char *const means[] = {"h1:visitor.latency_mean", "h2:visitor.latency_mean",
@@ -54,9 +51,8 @@ static void all_three_protocols_are_drawn(void **state)
     close_lab(lab);
 }
 
-static void the_threads_run_out_first(void **state)
+static void the_threads_run_out_first(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     skip_to_question(lab, 4);
     assert_shows(lab, "? of 50 busy");
@@ -82,9 +78,8 @@ static void the_threads_run_out_first(void **state)
     close_lab(lab);
 }
 
-static void two_components_take_everything_down(void **state)
+static void two_components_take_everything_down(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     watch_until(lab, 2000);
     assert_omits(lab, "synced");
@@ -121,9 +116,8 @@ static void assert_view_draws(struct lab *lab, const char *view, const char *tex
         fail_msg("`%s` does not draw: %s", view, text);
 }
 
-static void a_replica_a_server_and_a_queue_are_drawn(void **state)
+static void a_replica_a_server_and_a_queue_are_drawn(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 12);
     watch_until(lab, 5000);
     assert_view_draws(lab, "copies", "cache-2");

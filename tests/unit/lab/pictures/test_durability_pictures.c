@@ -25,14 +25,13 @@ static void expect_commit_mark_below(const char *layer)
     assert_text_count(1, "COMMIT returns here");
 }
 
-static void the_mark_is_on_the_last_layer_that_commit_waits_for(void **unused)
+static void the_mark_is_on_the_last_layer_that_commit_waits_for(void **)
 {
     static const char *const cases[][2] = {{RELAXED, "page cache"},
                                            {"", "disk"},
                                            {SEMI_SYNC, "replica"},
                                            {RELAXED SEMI_SYNC, "replica"},
                                            {"add mysql copy on db-2 replicaof=db", "disk"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("commits", shop, cases[i][0]);
         run_until(2500);
@@ -40,9 +39,8 @@ static void the_mark_is_on_the_last_layer_that_commit_waits_for(void **unused)
     }
 }
 
-static void a_power_cut_loses_the_page_cache_unless_a_replica_has_it(void **unused)
+static void a_power_cut_loses_the_page_cache_unless_a_replica_has_it(void **)
 {
-    (void)unused;
     open_run("commits", shop, RELAXED "at 2.9s power-cut db-1");
     run_until(3500);
     draw_picture_at_all_sizes();
@@ -59,9 +57,8 @@ static void a_power_cut_loses_the_page_cache_unless_a_replica_has_it(void **unus
     expect_number("%s orders", read_metric("orders.acked"));
 }
 
-static void a_destroyed_host_loses_what_only_its_disk_had(void **unused)
+static void a_destroyed_host_loses_what_only_its_disk_had(void **)
 {
-    (void)unused;
     open_run("commits", shop, "at 2.9s destroy db-1");
     run_until(3500);
     draw_picture_at_all_sizes();
@@ -100,9 +97,8 @@ static void show_result(struct lab *lab)
     assert_shows(lab, "See why");
 }
 
-static void the_disk_shows_its_writes_when_the_question_counts_them(void **unused)
+static void the_disk_shows_its_writes_when_the_question_counts_them(void **)
 {
-    (void)unused;
     struct lab *lab = open_first_question(2);
     assert_hides(lab, "MB written");
     show_result(lab);
@@ -112,9 +108,8 @@ static void the_disk_shows_its_writes_when_the_question_counts_them(void **unuse
     close_lab(lab);
 }
 
-static void the_page_cache_is_kept_after_a_kill_that_loses_nothing(void **unused)
+static void the_page_cache_is_kept_after_a_kill_that_loses_nothing(void **)
 {
-    (void)unused;
     struct lab *lab = open_first_question(3);
     show_result(lab);
     assert_shows(lab, "DOWN");

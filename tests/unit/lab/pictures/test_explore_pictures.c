@@ -41,14 +41,13 @@ static const char spof[] =
     "set lb to=chat-1,chat-2 standby=lb-2 track_script=http\nadd store cache-2 on redis-2 "        \
     "replicaof=cache\n"
 
-static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
+static void disk_has_one_scale_for_every_kind_of_persistence(void **)
 {
     static const char *const cases[][2] = {
         {POWER_CUT, "empty"},
         {"set cache save=\"15 1\"" POWER_CUT, " dump.rdb "},
         {"set cache appendonly=yes" POWER_CUT, "appendonly.aof"},
         {"set cache save=\"15 1\" appendonly=yes" POWER_CUT, "AOF + dump.rdb"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("disk", persistence, cases[i][0]);
         shown.span_ns = 50 * SECOND_NS;
@@ -76,9 +75,8 @@ static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
     }
 }
 
-static void disk_shows_what_a_kill_and_a_clean_restart_keep(void **unused)
+static void disk_shows_what_a_kill_and_a_clean_restart_keep(void **)
 {
-    (void)unused;
     open_run("disk", persistence, "set cache appendonly=yes\nat 5.6s kill cache");
     run_until(6000);
     draw_picture_at_all_sizes();
@@ -98,9 +96,8 @@ static void disk_shows_what_a_kill_and_a_clean_restart_keep(void **unused)
     expect_text("dump.rdb");
 }
 
-static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
+static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **)
 {
-    (void)unused;
     open_run("page-cache", persistence, "set cache appendonly=yes appendfsync=no" POWER_CUT);
     run_until(22500);
     draw_picture_at_all_sizes();
@@ -128,10 +125,9 @@ static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
     expect_text("Redis memory");
 }
 
-static void a_kill_does_not_repeat_the_loss_of_a_power_cut(void **unused)
+static void a_kill_does_not_repeat_the_loss_of_a_power_cut(void **)
 {
     static const char *const views[] = {"disk", "page-cache"};
-    (void)unused;
     for (size_t i = 0; i < sizeof views / sizeof *views; i++) {
         open_run(views[i], persistence, "set cache appendonly=yes" POWER_CUT "\nat 30s kill cache");
         run_until(31000);
@@ -141,9 +137,8 @@ static void a_kill_does_not_repeat_the_loss_of_a_power_cut(void **unused)
     }
 }
 
-static void a_destroyed_redis_loses_every_order(void **unused)
+static void a_destroyed_redis_loses_every_order(void **)
 {
-    (void)unused;
     open_run("sentinels", replication, DESTROY);
     run_until(14000);
     draw_picture_at_all_sizes();
@@ -153,9 +148,8 @@ static void a_destroyed_redis_loses_every_order(void **unused)
     assert_text_count(0, "Sentinel");
 }
 
-static void a_distant_replica_lacks_the_orders_in_flight(void **unused)
+static void a_distant_replica_lacks_the_orders_in_flight(void **)
 {
-    (void)unused;
     open_run("line", replication,
              REPLICA "link redis-1 redis-2 latency=50ms\n" DESTROY
                      "at 15s tell replica REPLICAOF NO ONE\nat 15s set orders to=replica");
@@ -178,9 +172,8 @@ static void a_distant_replica_lacks_the_orders_in_flight(void **unused)
     expect_number("%s orders", read_metric("orders.acked") - lost);
 }
 
-static void sentinels_wait_for_their_timeout_and_then_fail_over(void **unused)
+static void sentinels_wait_for_their_timeout_and_then_fail_over(void **)
 {
-    (void)unused;
     open_run("sentinels", replication,
              REPLICA SENTINELS("master", "admin-1") "set orders via=s1,s2,s3\n" DESTROY);
     run_until(10000);
@@ -198,9 +191,8 @@ static void sentinels_wait_for_their_timeout_and_then_fail_over(void **unused)
     assert_text_count(0, "failing");
 }
 
-static void the_budget_divides_the_memory_of_the_run(void **unused)
+static void the_budget_divides_the_memory_of_the_run(void **)
 {
-    (void)unused;
     open_run("budget", websocket, "set chat-1 ram=2GiB\nset chat heap=1536MiB\nat 3s kill chat");
     run_until(2900);
     draw_picture_at_all_sizes();
@@ -219,9 +211,8 @@ static void the_budget_divides_the_memory_of_the_run(void **unused)
     assert_text_count(0, "KB");
 }
 
-static void the_budget_names_the_limit_that_is_reached(void **unused)
+static void the_budget_names_the_limit_that_is_reached(void **)
 {
-    (void)unused;
     open_run("budget", websocket, "set chat maxConnections=600");
     run_until(3000);
     draw_picture_at_all_sizes();
@@ -252,13 +243,12 @@ static void the_budget_names_the_limit_that_is_reached(void **unused)
     expect_text("CPU");
 }
 
-static void a_dead_tier_ends_the_path(void **unused)
+static void a_dead_tier_ends_the_path(void **)
 {
     static const struct {
         const char *fault;
         int idle;
     } cases[] = {{"at 3.5s kill lb", 1}, {"at 3.5s kill chat-1", 0}, {"at 3.5s kill cache", 0}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("map", spof, cases[i].fault);
         run_until(3000);
@@ -274,9 +264,8 @@ static void a_dead_tier_ends_the_path(void **unused)
     }
 }
 
-static void every_tier_fails_over_to_its_second_member(void **unused)
+static void every_tier_fails_over_to_its_second_member(void **)
 {
-    (void)unused;
     open_run("map", spof,
              TWO_OF_EACH SENTINELS("cache", "app-2") "set chat-1 via=s1,s2,s3\n"
                                                      "set chat-2 via=s1,s2,s3\n"
@@ -298,9 +287,8 @@ static void every_tier_fails_over_to_its_second_member(void **unused)
     assert_true(read_metric("users.throughput") > 0);
 }
 
-static void a_promoted_replica_that_no_client_finds_is_marked(void **unused)
+static void a_promoted_replica_that_no_client_finds_is_marked(void **)
 {
-    (void)unused;
     open_run("checks", spof, TWO_OF_EACH SENTINELS("cache", "app-2") "at 10s kill cache");
     run_until(9000);
     draw_picture_at_all_sizes();
@@ -315,9 +303,8 @@ static void a_promoted_replica_that_no_client_finds_is_marked(void **unused)
     assert_int_equal(read_metric("users.throughput"), 0);
 }
 
-static void a_second_dependency_fails_over_in_its_own_tier(void **unused)
+static void a_second_dependency_fails_over_in_its_own_tier(void **)
 {
-    (void)unused;
     open_run("map", spof,
              "machine db-1\nmachine db-2\nadd mysql db on db-1\n"
              "add mysql copy on db-2 replicaof=db\n"
@@ -362,9 +349,8 @@ static void expect_process_inside_host(const char *process, const char *host)
     }
 }
 
-static void a_host_surrounds_the_processes_that_fail_with_it(void **unused)
+static void a_host_surrounds_the_processes_that_fail_with_it(void **)
 {
-    (void)unused;
     open_run("hosts", spof,
              "machine spare-1\nmachine db-1\nadd mysql db on db-1\n"
              "set chat-1 calls=cache,db calls_op=set,insert\n"
@@ -387,7 +373,7 @@ static void a_host_surrounds_the_processes_that_fail_with_it(void **unused)
 }
 
 /* A user's file can name any view for any system. */
-static void every_view_draws_any_system_without_a_question(void **unused)
+static void every_view_draws_any_system_without_a_question(void **)
 {
     static const char *const views[] = {
         "map",
@@ -400,7 +386,6 @@ static void every_view_draws_any_system_without_a_question(void **unused)
                                             {websocket, "at 1.5s kill chat"},
                                             {spof, TWO_OF_EACH "at 1.5s kill lb"}};
     static const int sizes[][2] = {{36, 4}, {38, 7}, {78, 5}, {114, 9}};
-    (void)unused;
     for (size_t world = 0; world < sizeof worlds / sizeof *worlds; world++) {
         open_run("waterfall", worlds[world][0], worlds[world][1]);
         for (uint64_t ms = 0; ms <= 2000; ms += 1000) {

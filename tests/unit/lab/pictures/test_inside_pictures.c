@@ -220,9 +220,8 @@ static void check_every_component(void)
         check_component(&model->look.parts[i]);
 }
 
-static void every_picture_agrees_with_the_metrics(void **state)
+static void every_picture_agrees_with_the_metrics(void **)
 {
-    (void)state;
     const uint64_t first = read_option("OUTAGE_FIRST_SEED", 1);
     for (builder.seed = first; builder.seed < first + read_option("OUTAGE_SYSTEMS", 8);
          builder.seed++) {

@@ -11,9 +11,8 @@
 static struct lab *lab;
 static char drawing[8192];
 
-static int close_system(void **state)
+static int close_system(void **)
 {
-    (void)state;
     close_lab(lab);
     return 0;
 }
@@ -99,18 +98,16 @@ static void turn_keep_alive_off_and_see_handshakes(enum kind_id kind)
     assert_hides(lab, " 0 handshakes/s");
 }
 
-static void a_new_client_shows_handshakes_without_keep_alive(void **state)
+static void a_new_client_shows_handshakes_without_keep_alive(void **)
 {
-    (void)state;
     lab = open_lab(LANGUAGE_EN);
     type(lab, "s0");
     menu_run(lab, "a", "Web server");
     turn_keep_alive_off_and_see_handshakes(KIND_CLIENT);
 }
 
-static void a_new_balancer_shows_handshakes_without_keep_alive(void **state)
+static void a_new_balancer_shows_handshakes_without_keep_alive(void **)
 {
-    (void)state;
     lab = open_lab(LANGUAGE_EN);
     type(lab, "s0");
     menu_run(lab, "a", "Web server");
@@ -119,9 +116,8 @@ static void a_new_balancer_shows_handshakes_without_keep_alive(void **state)
     turn_keep_alive_off_and_see_handshakes(KIND_BALANCER);
 }
 
-static void each_handshake_takes_its_round_trips(void **state)
+static void each_handshake_takes_its_round_trips(void **)
 {
-    (void)state;
     run_script(HOSTS "add server web on b service=1ms tls=1.3\n"
                      "add client old on a to=web op=http rate=40/s arrival=constant tls=1.2 "
                      "keepalive=no\n"
@@ -147,9 +143,8 @@ static void each_handshake_takes_its_round_trips(void **state)
     expect_text("failed");
 }
 
-static void requests_wait_for_the_pool_and_then_for_a_thread(void **state)
+static void requests_wait_for_the_pool_and_then_for_a_thread(void **)
 {
-    (void)state;
     run_script(HOSTS "add mysql db on c\nadd store cache on d\n"
                      "add server orders-api on b calls=cache,db query_time=200ms maxThreads=30\n"
                      "add client users on a to=orders-api op=http rate=100/s connections=200 "
@@ -171,9 +166,8 @@ static void requests_wait_for_the_pool_and_then_for_a_thread(void **state)
     expect_metric("orders-api", "queued", " waiting");
 }
 
-static void a_shared_database_has_a_row_for_each_pool(void **state)
+static void a_shared_database_has_a_row_for_each_pool(void **)
 {
-    (void)state;
     run_script(HOSTS "add postgres db on c\nadd pgbouncer proxy on c to=db\n"
                      "add server web on b calls=proxy model=eventloop loops=3\n"
                      "add client users on a to=web op=http rate=20/s\n"
@@ -188,9 +182,8 @@ static void a_shared_database_has_a_row_for_each_pool(void **state)
     expect_text(" of 3");
 }
 
-static void a_queue_shows_only_its_own_workers(void **state)
+static void a_queue_shows_only_its_own_workers(void **)
 {
-    (void)state;
     run_script(HOSTS "add rabbitmq other on b\nadd rabbitmq mq on c\nadd kafka log on b\n"
                      "add client shop on a to=mq op=publish rate=300/s\n"
                      "add client app on a to=log op=produce rate=300/s\n"
@@ -221,9 +214,8 @@ static void a_queue_shows_only_its_own_workers(void **state)
     expect_text("NO POWER");
 }
 
-static void a_partitioned_worker_holds_what_the_broker_counts(void **state)
+static void a_partitioned_worker_holds_what_the_broker_counts(void **)
 {
-    (void)state;
     run_script(HOSTS "add rabbitmq mq on b\nadd client shop on a to=mq op=publish rate=200/s\n"
                      "add worker mail on c from=mq work=4ms threads=4\nat 2s isolate c\n",
                6 * SECOND_NS);
@@ -232,9 +224,8 @@ static void a_partitioned_worker_holds_what_the_broker_counts(void **state)
     expect_text("holds 250");
 }
 
-static void a_dead_server_has_no_queue_and_no_pool(void **state)
+static void a_dead_server_has_no_queue_and_no_pool(void **)
 {
-    (void)state;
     run_script(HOSTS "add mysql db on c\nadd server web on b calls=db\n"
                      "add client users on a to=web op=http rate=20/s\nat 1s power-cut b\n",
                2 * SECOND_NS);

@@ -8,16 +8,14 @@ static struct lab *lab;
 static struct frame_context frame;
 static char drawing[16384];
 
-static int open_page(void **unused)
+static int open_page(void **)
 {
-    (void)unused;
     lab = page_open(LANGUAGE_EN, 120, 40);
     return 0;
 }
 
-static int close_page(void **unused)
+static int close_page(void **)
 {
-    (void)unused;
     close_lab(lab);
     return 0;
 }
@@ -91,9 +89,8 @@ static void expect_target(const char *app, const char *redis)
     assert_ptr_equal(look_used_store(frame.looks[0], find_component(app)), find_component(redis));
 }
 
-static void components_are_called_by_their_jobs(void **unused)
+static void components_are_called_by_their_jobs(void **)
 {
-    (void)unused;
     open_state("spof,servers=two,balancers=two,caches=sentinel,databases=failover,@6s");
     expect_job("lb", "load balancer", "로드 밸런서");
     expect_job("lb-2", "standby balancer", "예비 로드 밸런서");
@@ -110,9 +107,8 @@ static void components_are_called_by_their_jobs(void **unused)
     assert_non_null(strstr(drawing, "─▶│ promoted MySQL"));
 }
 
-static void a_split_has_two_sides_with_their_own_orders(void **unused)
+static void a_split_has_two_sides_with_their_own_orders(void **)
 {
-    (void)unused;
     open_state("replication,setup=apps,n@10.5s,@30s");
     expect_target("shop-2", "master");
     expect_target("shop", "replica");
@@ -143,9 +139,8 @@ static void a_split_has_two_sides_with_their_own_orders(void **unused)
     assert_true(strstr(drawing, "old master") < strstr(drawing, "new master"));
 }
 
-static void an_arrow_stays_with_the_connection_that_the_app_uses(void **unused)
+static void an_arrow_stays_with_the_connection_that_the_app_uses(void **)
 {
-    (void)unused;
     open_state("replication,setup=sentinel,client=lettuce,p@6s,@25s");
     expect_target("shop", "master");
 
@@ -158,7 +153,7 @@ static void an_arrow_stays_with_the_connection_that_the_app_uses(void **unused)
     expect_target("chat-1", "cache-2");
 }
 
-static void every_height_holds_the_story(void **unused)
+static void every_height_holds_the_story(void **)
 {
     static const char *const states[][2] = {
         {"persistence,persistence=aof,p@5.6s,@12s", "lost"},
@@ -186,7 +181,6 @@ static void every_height_holds_the_story(void **unused)
         {"retry-storm,@2s", "capacity"},
         {"news-feed,@2s", "feeds"},
         {"second-server,@2s", "server a"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
         open_state(states[i][0]);
         expect_in_every_form(states[i][1]);

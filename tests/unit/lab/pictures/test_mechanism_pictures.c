@@ -27,9 +27,8 @@ static void draw_run_at(uint64_t ms)
     " cluster-enabled=yes cluster-node-timeout=2s repl-diskless-sync-delay=0\n"
 #define SIX_NODES NODE("n1") NODE("n2") NODE("n3") NODE("n4") NODE("n5") NODE("n6")
 
-static void a_dead_master_stays_below_its_slots(void **unused)
+static void a_dead_master_stays_below_its_slots(void **)
 {
-    (void)unused;
     open_run("slots", hosts,
              SIX_NODES "cluster create n1,n2,n3 replicas=n4,n5,n6\n"
                        "add client orders on a via=n1,n2,n3 op=set rate=10/s\n"
@@ -51,9 +50,8 @@ static void a_dead_master_stays_below_its_slots(void **unused)
     "add client users on a to=shop op=http rate=5/s arrival=constant connections=1000 timeout=1s " \
     "retry=2 retry_delay=500ms\nwatch users.retries shop.errors\n"
 
-static void retries_are_drawn_against_the_capacity(void **unused)
+static void retries_are_drawn_against_the_capacity(void **)
 {
-    (void)unused;
     open_run("storm", hosts,
              RETRYING "at 1s fail-answers shop 100% status=503 for 5s\nat 10s set users rate=30/s");
     draw_run_at(5000);
@@ -76,9 +74,8 @@ static void retries_are_drawn_against_the_capacity(void **unused)
     "add client users on a to=shop op=http rate=100/s arrival=constant connections=500 "           \
     "timeout=1min\n"
 
-static void a_connection_shows_the_api_call_that_holds_it(void **unused)
+static void a_connection_shows_the_api_call_that_holds_it(void **)
 {
-    (void)unused;
     open_run("pool", hosts, POOLED "edit product add \"call api\"");
     draw_run_at(3000);
     expect_text("10 of 10 in use");
@@ -92,9 +89,8 @@ static void a_connection_shows_the_api_call_that_holds_it(void **unused)
     assert_text_count(1, "━"); /* Only the legend has it. */
 }
 
-static void a_late_instance_cannot_fill_its_pool(void **unused)
+static void a_late_instance_cannot_fill_its_pool(void **)
 {
-    (void)unused;
     open_run("pool", hosts, POOLED "at 2s add server shop-2 on c stack=tomcat route=product");
     draw_run_at(5000);
     expect_text("15 of 15 max_connections");
@@ -102,9 +98,8 @@ static void a_late_instance_cannot_fill_its_pool(void **unused)
     expect_component_at_all_sizes("shop-2");
 }
 
-static void each_post_behind_the_celebrity_is_a_dot(void **unused)
+static void each_post_behind_the_celebrity_is_a_dot(void **)
 {
-    (void)unused;
     open_run(
         "fan-out", hosts,
         "add mysql db on d\nadd store redis on d\nadd rabbitmq mq on d\n"
@@ -127,9 +122,8 @@ static void each_post_behind_the_celebrity_is_a_dot(void **unused)
 #define TWO_DATABASES                                                                              \
     "add mysql east on d\nadd mysql west on a\nadd table e on east\nadd table w on west\n"
 
-static void failed_orders_appear_among_the_ids(void **unused)
+static void failed_orders_appear_among_the_ids(void **)
 {
-    (void)unused;
     open_run("ids", hosts,
              TWO_DATABASES
              "add store redis on c appendonly=yes\n"
@@ -147,9 +141,8 @@ static void failed_orders_appear_among_the_ids(void **unused)
     expect_component_at_all_sizes("west");
 }
 
-static void a_fast_clock_makes_orders_cross(void **unused)
+static void a_fast_clock_makes_orders_cross(void **)
 {
-    (void)unused;
     open_run(
         "clocks", hosts,
         TWO_DATABASES
@@ -180,9 +173,8 @@ static void a_fast_clock_makes_orders_cross(void **unused)
     "within 50ms"
 #define ISSUE "; if n <= 0 return sold-out; insert issued user; update coupons 1 = n - 1; commit"
 
-static void two_jvm_locks_oversell_one_stock(void **unused)
+static void two_jvm_locks_oversell_one_stock(void **)
 {
-    (void)unused;
     open_run("stock", hosts,
              COUPONS("lock coupon; begin; n = select coupons 1" ISSUE "; unlock coupon"));
     draw_run_at(1100);
@@ -202,9 +194,8 @@ static void two_jvm_locks_oversell_one_stock(void **unused)
     assert_text_count(0, "oversold");
 }
 
-static void the_rate_limiter_shows_its_latest_windows(void **unused)
+static void the_rate_limiter_shows_its_latest_windows(void **)
 {
-    (void)unused;
     open_run("window", hosts,
              "add store redis on c\n"
              "route search \"n = incr redis quota ttl=3s; if n > 10 throw limited\"\n"
@@ -217,9 +208,8 @@ static void the_rate_limiter_shows_its_latest_windows(void **unused)
     assert_text_count(0, " 0 s");
 }
 
-static void an_old_alert_scrolls_out_of_view(void **unused)
+static void an_old_alert_scrolls_out_of_view(void **)
 {
-    (void)unused;
     open_run("resolved", hosts,
              "add server shop on b\nadd client users on a to=shop op=http rate=1/s scrape=no\n"
              "add monitor prom on c scrape_interval=5s scrape_timeout=2s evaluation_interval=5s "
@@ -234,9 +224,8 @@ static void an_old_alert_scrolls_out_of_view(void **unused)
     expect_component_at_all_sizes("shop");
 }
 
-static void the_picture_notes_that_auto_ack_ignores_prefetch(void **unused)
+static void the_picture_notes_that_auto_ack_ignores_prefetch(void **)
 {
-    (void)unused;
     open_run("orders", hosts,
              "add rabbitmq mq on b\nadd client orders on a to=mq op=publish rate=15/s\n"
              "add worker mail-1 on c from=mq work=100ms ack=none");

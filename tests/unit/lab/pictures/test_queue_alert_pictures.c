@@ -22,9 +22,8 @@ static const char board[] =
     "add server shop on app-1 stack=tomcat\n"
     "add client users on app-1 to=shop route=list rate=1/s arrival=constant start=0.5s";
 
-static void a_worker_is_idle_while_others_hold_the_backlog(void **unused)
+static void a_worker_is_idle_while_others_hold_the_backlog(void **)
 {
-    (void)unused;
     open_run("orders", backlog, SCALE_OUT);
     run_until(1050);
     draw_picture_at_all_sizes();
@@ -47,9 +46,8 @@ static void a_worker_is_idle_while_others_hold_the_backlog(void **unused)
     assert_text_count(3, "holds 5");
 }
 
-static void each_consumer_group_reads_the_whole_topic(void **unused)
+static void each_consumer_group_reads_the_whole_topic(void **)
 {
-    (void)unused;
     open_run("readers",
              "machine app-1\nadd kafka k1 on app-1\n"
              "add client orders on app-1 to=k1 op=produce rate=100/s count=300\n"
@@ -64,9 +62,8 @@ static void each_consumer_group_reads_the_whole_topic(void **unused)
     expect_number("stats read %s", read_metric("stats.done"));
 }
 
-static void the_history_shows_a_reset_timer_and_the_page(void **unused)
+static void the_history_shows_a_reset_timer_and_the_page(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "watch down.state\nat 15.5s restart shop after 20s\nat 45.5s kill shop");
     run_until(45000);
@@ -85,9 +82,8 @@ static void the_history_shows_a_reset_timer_and_the_page(void **unused)
     assert_text_count(4 + 11 + 2, "0");
 }
 
-static void each_of_several_alerts_shows_its_value_and_threshold(void **unused)
+static void each_of_several_alerts_shows_its_value_and_threshold(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "alert busy \"shop.requests > 5\"\nalert hot \"app-1.cpu > 80\"");
     run_until(20000);
@@ -101,9 +97,8 @@ static void each_of_several_alerts_shows_its_value_and_threshold(void **unused)
     expect_text("backlog");
 }
 
-static void a_timer_shows_where_it_was_reset(void **unused)
+static void a_timer_shows_where_it_was_reset(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "alert idle \"shop.up < 1\" for=1min\nat 15.5s restart shop after 20s");
     run_until(60000);
@@ -112,9 +107,8 @@ static void a_timer_shows_where_it_was_reset(void **unused)
     expect_text("silent");
 }
 
-static void a_rule_without_the_timer_states_its_wait(void **unused)
+static void a_rule_without_the_timer_states_its_wait(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "alert busy \"shop.requests > 500\" for=45s\nalert hot \"app-1.cpu > 80\" for=1min");
     run_until(20000);
@@ -123,9 +117,8 @@ static void a_rule_without_the_timer_states_its_wait(void **unused)
     assert_text_count(1, "waits");
 }
 
-static void an_interpolated_quantile_has_no_figure(void **unused)
+static void an_interpolated_quantile_has_no_figure(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "alert late \"histogram_quantile(0.9, rate(shop.latency_bucket[1m])) > 1\"\n"
              "at 20s set shop external=1100ms");
@@ -138,9 +131,8 @@ static void an_interpolated_quantile_has_no_figure(void **unused)
     expect_text("last minute: over 1 s");
 }
 
-static void a_pending_alert_counts_towards_its_page(void **unused)
+static void a_pending_alert_counts_towards_its_page(void **)
 {
-    (void)unused;
     open_run("resolved", monitored, "alert never \"shop.requests < 0\"\nat 10.5s kill shop");
     run_until(30000);
     draw_picture_at_all_sizes();
@@ -154,9 +146,8 @@ static void a_pending_alert_counts_towards_its_page(void **unused)
     assert_int_equal(read_metric("prom.silent_time"), page_ns);
 }
 
-static void a_page_is_a_past_event_once_its_rule_is_inactive(void **unused)
+static void a_page_is_a_past_event_once_its_rule_is_inactive(void **)
 {
-    (void)unused;
     open_run("resolved", monitored,
              "alert never \"shop.requests < 0\"\nat 10.5s restart shop after 45s");
     run_until(80000);
@@ -178,9 +169,8 @@ static int count_amber_dots(void)
     return count - 1; /* The loop's own bullet is amber. */
 }
 
-static void each_query_of_a_request_is_a_dot(void **unused)
+static void each_query_of_a_request_is_a_dot(void **)
 {
-    (void)unused;
     open_run("code", board, "");
     run_until(3900);
     draw_picture_at_all_sizes();
@@ -198,9 +188,8 @@ static void each_query_of_a_request_is_a_dot(void **unused)
     expect_text("2 round trips");
 }
 
-static void a_route_that_writes_keeps_its_listing(void **unused)
+static void a_route_that_writes_keeps_its_listing(void **)
 {
-    (void)unused;
     open_run("code", board, "edit list add \"update members 1 = 2\"");
     run_until(3900);
     draw_picture(114, 9);

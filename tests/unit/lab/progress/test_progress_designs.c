@@ -28,9 +28,8 @@ static void import_progress(struct progress *to, struct progress *from)
     free(text);
 }
 
-static void the_cheapest_passing_design_is_kept_after_later_drafts(void **state)
+static void the_cheapest_passing_design_is_kept_after_later_drafts(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct progress *progress = open_good(&location);
     struct saved_design design;
@@ -54,9 +53,8 @@ static void the_cheapest_passing_design_is_kept_after_later_drafts(void **state)
     place_remove(&location);
 }
 
-static void designs_and_results_of_two_computers_are_merged(void **state)
+static void designs_and_results_of_two_computers_are_merged(void **)
 {
-    (void)state;
     struct where first_location = place_make(), second_location = place_make();
     struct progress *first = open_good(&first_location), *second = open_good(&second_location);
     struct saved_result result = {"played", "01-plug", NOW, "gone", 370, "가"}, results[2];
@@ -86,9 +84,8 @@ static void designs_and_results_of_two_computers_are_merged(void **state)
     place_remove(&second_location);
 }
 
-static void progress_files_of_released_versions_can_store_designs(void **state)
+static void progress_files_of_released_versions_can_store_designs(void **)
 {
-    (void)state;
     for (int format = 4; format <= 5; format++) {
         struct where location = place_make();
         char line[PATH_OF + 100], output[100];

@@ -17,9 +17,8 @@ static void assert_received(struct world *world, uint32_t connection, const char
 
 #define SUBSCRIBED "*3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n"
 
-static void a_message_reaches_its_subscribers(void **unused)
+static void a_message_reaches_its_subscribers(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
     assert_app_reply(world, 2, "PSUBSCRIBE n* x",
@@ -51,9 +50,8 @@ static void a_message_reaches_its_subscribers(void **unused)
 }
 
 /* RESP3 distinguishes pushed messages from replies, so all commands remain available. */
-static void resp3_pushes_messages(void **unused)
+static void resp3_pushes_messages(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     app_request(world, 1, "HELLO 3");
     assert_app_reply(world, 1, "SUBSCRIBE news", ">3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n");
@@ -63,9 +61,8 @@ static void resp3_pushes_messages(void **unused)
     plain_close(world);
 }
 
-static void replicas_receive_their_masters_messages(void **unused)
+static void replicas_receive_their_masters_messages(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 save= replicaof=cache");
@@ -78,9 +75,8 @@ static void replicas_receive_their_masters_messages(void **unused)
     plain_close(world);
 }
 
-static void all_nodes_of_a_cluster_receive_a_message(void **unused)
+static void all_nodes_of_a_cluster_receive_a_message(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "");
     memset(app_connections, 0, sizeof app_connections);
     world->outside->guest = on_app_output;
@@ -96,9 +92,8 @@ static void all_nodes_of_a_cluster_receive_a_message(void **unused)
 }
 
 /* An app subscribes and publishes to the rooms of a chat that runs on simulated servers. */
-static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **unused)
+static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     plain_say(world, "add server a on app-1 stack=netty websocket=yes bus=cache");
     plain_say(world, "add client c on app-1 to=a op=ws connections=2 room=2 send=10/s");
@@ -117,9 +112,8 @@ static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **unused)
     plain_close(world);
 }
 
-static void a_subscriber_that_does_not_read_is_disconnected(void **unused)
+static void a_subscriber_that_does_not_read_is_disconnected(void **)
 {
-    (void)unused;
     static char payload[100001];
     struct world *world = external_app_world("save=");
     memset(payload, 'x', sizeof payload - 1);
@@ -139,9 +133,8 @@ static void a_subscriber_that_does_not_read_is_disconnected(void **unused)
 }
 
 /* Redis checks the limit before it writes, so the kernel's buffer cannot take the message. */
-static void one_message_above_the_limit_drops_its_subscriber(void **unused)
+static void one_message_above_the_limit_drops_its_subscriber(void **)
 {
-    (void)unused;
     static char payload[100001];
     struct world *world = external_app_world("save=");
     memset(payload, 'x', sizeof payload - 1);
@@ -157,9 +150,8 @@ static void one_message_above_the_limit_drops_its_subscriber(void **unused)
 }
 
 /* Apps subscribe to key expiry to learn that a session has ended. */
-static void keyspace_notifications_are_published(void **unused)
+static void keyspace_notifications_are_published(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "SUBSCRIBE __keyevent@0__:expired",
                      "*3\r\n$9\r\nsubscribe\r\n$22\r\n__keyevent@0__:expired\r\n:1\r\n");
@@ -201,9 +193,8 @@ static void keyspace_notifications_are_published(void **unused)
 /* --- MONITOR ------------------------------------------------------------------------------------
  */
 
-static void monitor_shows_commands_and_no_passwords(void **unused)
+static void monitor_shows_commands_and_no_passwords(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "MONITOR", "+OK\r\n");
     app_request(world, 2, "SET a b\"c");
@@ -233,9 +224,8 @@ static void monitor_shows_commands_and_no_passwords(void **unused)
 
 /* --- Sentinel --------------------------------------------------------------------------------- */
 
-static void an_app_finds_the_new_master_through_sentinel(void **unused)
+static void an_app_finds_the_new_master_through_sentinel(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 save= replicaof=cache");

@@ -4,9 +4,8 @@
 #define CONTROL_CHARACTERS "\033]0;x\a\r\xc2\x9b"
 #define MASKED             "?]0;x????"
 
-static void texts_are_masked(void **state)
+static void texts_are_masked(void **)
 {
-    (void)state;
     struct session *session = opened("# ko: 한글 \033\n" WORLD);
     char title[100] = "";
     session_title_add(session, LANGUAGE_KO, &TEXT(title));
@@ -18,9 +17,8 @@ static void texts_are_masked(void **state)
     session_close(session);
 }
 
-static void data_stays_exact_and_is_masked_when_printed(void **state)
+static void data_stays_exact_and_is_masked_when_printed(void **)
 {
-    (void)state;
     struct session *session = opened(WORLD);
     line(session, "tell cache SET k \"\033\"");
     line(session, "tell cache GET k");
@@ -30,9 +28,8 @@ static void data_stays_exact_and_is_masked_when_printed(void **state)
     session_close(session);
 }
 
-static void errors_are_masked(void **state)
+static void errors_are_masked(void **)
 {
-    (void)state;
     char message[400] = "";
     struct error error;
     error_set(&error, ERROR_BAD_NAME, 0, CONTROL_CHARACTERS, NULL, NULL, NULL);

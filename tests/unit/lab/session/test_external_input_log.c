@@ -44,9 +44,8 @@ static uint64_t sum(const struct input_log *log, uint64_t count)
     return hash;
 }
 
-static void logs_share_their_common_prefix(void **unused)
+static void logs_share_their_common_prefix(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= 6; seed++) {
         struct dice rng = {seed};
         struct input_log_memory memory = {0, INPUT_LOG_BYTES_MAX};
@@ -90,9 +89,8 @@ static void logs_share_their_common_prefix(void **unused)
 
 /* --- Replaying a run -------------------------------------------------------------------------- */
 
-static void a_rewind_replays_the_apps_input(void **unused)
+static void a_rewind_replays_the_apps_input(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 0);
     assert_false(says(session, 1, "PING"));
     assert_true(send_app_event(session, EXTERNAL_APP_CONNECT, 1));
@@ -118,9 +116,8 @@ static void a_rewind_replays_the_apps_input(void **unused)
     session_close(session);
 }
 
-static void a_new_connection_after_a_rewind_starts_a_branch(void **unused)
+static void a_new_connection_after_a_rewind_starts_a_branch(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 0);
     struct session_branch branch;
     assert_true(send_app_event(session, EXTERNAL_APP_CONNECT, 1));
@@ -150,9 +147,8 @@ static void a_new_connection_after_a_rewind_starts_a_branch(void **unused)
     session_close(session);
 }
 
-static void all_variants_receive_the_same_input(void **unused)
+static void all_variants_receive_the_same_input(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 0);
     assert_true(send_app_event(session, EXTERNAL_APP_CONNECT, 1));
     assert_true(says(session, 1, "SET a 1"));
@@ -177,9 +173,8 @@ static void all_variants_receive_the_same_input(void **unused)
     session_close(session);
 }
 
-static void a_full_log_rejects_further_input(void **unused)
+static void a_full_log_rejects_further_input(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 200000);
     struct error error;
     char request[300] = "SET a ";
@@ -203,9 +198,8 @@ static void a_full_log_rejects_further_input(void **unused)
     session_close(session);
 }
 
-static void passwords_are_never_recorded(void **unused)
+static void passwords_are_never_recorded(void **)
 {
-    (void)unused;
     static const char *const lines[][2] = {
         {"AUTH secret", "AUTH ******"},
         {"auth shop secret", "auth shop ******"},
@@ -238,9 +232,8 @@ static void passwords_are_never_recorded(void **unused)
 
 /* After random requests, faults, pauses and rewinds, replaying the run must give the same
  * digest. */
-static void any_run_can_be_repeated(void **unused)
+static void any_run_can_be_repeated(void **)
 {
-    (void)unused;
     static const char *const faults[][2] = {{"pause cache for 300ms", "scheduled"},
                                             {"power-cut redis-1", "after 50ms power-on redis-1"},
                                             {"restart cache after 50ms", "scheduled"},

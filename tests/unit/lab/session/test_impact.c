@@ -259,7 +259,7 @@ static void run_chat(struct world *world, struct dice *dice, struct audit *audit
         audit->counts.lost -= audit->marks[i].applied;
 }
 
-static void random_systems_agree_with_their_traces(void **state)
+static void random_systems_agree_with_their_traces(void **)
 {
     static void (*const systems[])(struct world *, struct dice *, struct audit *) = {
         run_shop, run_store, run_queue, run_chat, run_database};
@@ -267,7 +267,6 @@ static void random_systems_agree_with_their_traces(void **state)
     const char *setting = getenv("OUTAGE_STATES");
     const uint64_t count = setting ? strtoull(setting, NULL, 10) : 30;
     uint64_t totals[IMPACT_FIGURES] = {0};
-    (void)state;
 
     for (uint64_t seed = 0; seed < count; seed++) {
         struct dice dice = {seed * 0x9e3779b97f4a7c15u + 1};
@@ -292,10 +291,9 @@ static void random_systems_agree_with_their_traces(void **state)
 
 /* --- The rules -------------------------------------------------------------------------------- */
 
-static void an_expired_session_is_no_logout(void **state)
+static void an_expired_session_is_no_logout(void **)
 {
     static const char *const stores[] = {"memory", "cache"};
-    (void)state;
     for (int i = 0; i < 2; i++) {
         struct world *world = open_hosts();
         say(world,
@@ -320,10 +318,9 @@ static void an_expired_session_is_no_logout(void **state)
 
 /* One user arrives each second at a dead server. In the k-th second, each of k users would have
  * sent one message to k recipients, until the second room begins. */
-static void only_users_who_have_arrived_count(void **state)
+static void only_users_who_have_arrived_count(void **)
 {
     struct world *world = open_hosts();
-    (void)state;
     say(world, "add server chat on a websocket=yes\nkill chat\n"
                "add client users on users-1 to=chat op=ws connections=100 room=4 send=1/s "
                "connect_rate=1/s");
@@ -337,12 +334,11 @@ static void only_users_who_have_arrived_count(void **state)
     plain_close(world);
 }
 
-static void a_lost_message_is_not_slow_too(void **state)
+static void a_lost_message_is_not_slow_too(void **)
 {
     static const char *const systems[] = {
         "add rabbitmq mq on a\nadd client orders on users-1 to=mq op=publish confirms=yes",
         "add kafka mq on a\nadd client orders on users-1 to=mq op=produce"};
-    (void)state;
     for (int i = 0; i < 2; i++) {
         struct world *world = open_hosts();
         say(world, "%s rate=10/s count=50 start=5s\nadd worker mail on b from=mq\nkill mail",
@@ -359,7 +355,7 @@ static void a_lost_message_is_not_slow_too(void **state)
 }
 
 /* Each system has no failure and no outage, but something hangs when it is read at 40 s. */
-static void what_still_waits_is_slow(void **state)
+static void what_still_waits_is_slow(void **)
 {
 #define STEADY " rate=10/s arrival=constant start=5s"
     static const struct {
@@ -381,7 +377,6 @@ static void what_still_waits_is_slow(void **state)
         {"add kafka log on a\nroute order \"publish log orders\"\nadd server web on b route=order\n"
          "add worker mail on c from=log\nadd client users on users-1 to=web" STEADY,
          "kill log", 200}};
-    (void)state;
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = open_hosts();
@@ -401,10 +396,9 @@ static void what_still_waits_is_slow(void **state)
 }
 
 /* Ten users miss 18 of their turns, each of which would have reached ten recipients. */
-static void sends_that_resend_holds_back_have_failed(void **state)
+static void sends_that_resend_holds_back_have_failed(void **)
 {
     struct world *world = open_hosts();
-    (void)state;
     say(world,
         "add mysql db on b\nadd table messages on db\n"
         "route send \"insert messages id catch duplicate-key return repeated\"\n"
@@ -418,10 +412,9 @@ static void sends_that_resend_holds_back_have_failed(void **state)
     plain_close(world);
 }
 
-static void the_duplicates_of_different_clients_add_up(void **state)
+static void the_duplicates_of_different_clients_add_up(void **)
 {
     struct world *world = open_hosts();
-    (void)state;
     say(world, "add store cache on a\nadd rabbitmq mq on b\n"
                "add worker mail on c from=mq threads=3 work=1s\n"
                "add client likes on users-1 to=cache op=incr retry=1 count=5 start=3s\n"
@@ -439,10 +432,9 @@ static void the_duplicates_of_different_clients_add_up(void **state)
     plain_close(world);
 }
 
-static void a_row_whose_event_was_lost_counts_once(void **state)
+static void a_row_whose_event_was_lost_counts_once(void **)
 {
     struct world *world = open_hosts();
-    (void)state;
     say(world,
         "add mysql db on c\nadd table orders on db\nadd rabbitmq mq on b\n"
         "route order \"insert orders id; publish mq orders:id\"\nadd server web on a route=order\n"
@@ -459,12 +451,11 @@ static void a_row_whose_event_was_lost_counts_once(void **state)
     plain_close(world);
 }
 
-static void a_span_has_its_own_harm_and_line(void **state)
+static void a_span_has_its_own_harm_and_line(void **)
 {
     const struct impact before = {9, 100, 40, 7, 3, .downtime_ns = 2 * SECOND_NS};
     struct impact after = {5, 1300, 70, 57, 5, .downtime_ns = 14340 * MS_NS};
     char line[200];
-    (void)state;
 
     struct impact span = impact_between(&before, &after);
     assert_true(impact_harm(&span) == 1200 + 60 + 5 + 20);

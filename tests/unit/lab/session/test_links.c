@@ -15,18 +15,16 @@
 
 static char folder[32];
 
-static int enter(void **state)
+static int enter(void **)
 {
-    (void)state;
     memset(&host, 0, sizeof host);
     strcpy(folder, "/tmp/outage-links-XXXXXX");
     return !mkdtemp(folder) || chdir(folder) || setenv("OUTAGE_PAGE", PAGE "#old", 1);
 }
 
 /* Fails if a test has left an unexpected file behind. */
-static int leave(void **state)
+static int leave(void **)
 {
-    (void)state;
     return chdir("/") || rmdir(folder);
 }
 
@@ -81,9 +79,8 @@ static void assert_link_plays_talk(struct lab *first)
     close_lab(second);
 }
 
-static void test_each_world_and_lesson_fits_in_a_link_and_replays(void **state)
+static void test_each_world_and_lesson_fits_in_a_link_and_replays(void **)
 {
-    (void)state;
     for (enum shelf shelf = SHELF_LESSONS; shelf <= SHELF_WORLDS; shelf += SHELF_WORLDS) {
         uint32_t count;
         struct content *contents = content_paths_list(shelf, &count);
@@ -104,10 +101,9 @@ static void test_each_world_and_lesson_fits_in_a_link_and_replays(void **state)
     }
 }
 
-static void test_a_link_preserves_actions_and_variants(void **state)
+static void test_a_link_preserves_actions_and_variants(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     assert_true(open_url(lab, "#one-redis"));
     run(lab, "run 1s");
     run(lab, "tell cache SET files \"a # b\"");
@@ -119,11 +115,10 @@ static void test_a_link_preserves_actions_and_variants(void **state)
     close_lab(lab);
 }
 
-static void test_the_link_on_the_screen_is_not_truncated(void **state)
+static void test_the_link_on_the_screen_is_not_truncated(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_KO);
     char screen_text[4096] = "", line[400];
-    (void)state;
     assert_true(open_url(lab, "#chat"));
     for (unsigned long long i = 1; i < 20; i++) {
         snprintf(line, sizeof line, "tell cache SET k %llx", i * i * 0x9E3779B97F4A7C15ull);
@@ -140,11 +135,10 @@ static void test_the_link_on_the_screen_is_not_truncated(void **state)
 }
 
 /* The comments of a world are in two languages, and would fill most of the link. */
-static void test_a_command_for_a_terminal_has_no_comments(void **state)
+static void test_a_command_for_a_terminal_has_no_comments(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     enum link_verdict verdict;
-    (void)state;
     unsetenv("OUTAGE_PAGE");
     assert_true(open_url(lab, "#chat"));
     type(lab, "y");
@@ -156,10 +150,9 @@ static void test_a_command_for_a_terminal_has_no_comments(void **state)
     close_lab(lab);
 }
 
-static void test_without_a_page_share_needs_a_file(void **state)
+static void test_without_a_page_share_needs_a_file(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     unsetenv("OUTAGE_PAGE");
     assert_true(open_url(lab, "#one-redis"));
     assert_false(model_command(&lab->model, "share"));
@@ -170,11 +163,10 @@ static void test_without_a_page_share_needs_a_file(void **state)
     close_lab(lab);
 }
 
-static void test_a_long_run_becomes_a_file(void **state)
+static void test_a_long_run_becomes_a_file(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     char line[80];
-    (void)state;
     assert_true(open_url(lab, "#one-redis"));
     for (unsigned long long i = 1; i < 150; i++) {
         snprintf(line, sizeof line, "tell cache SET k %llx", i * i * 0x9E3779B97F4A7C15ull);
@@ -188,7 +180,7 @@ static void test_a_long_run_becomes_a_file(void **state)
     close_lab(lab);
 }
 
-static void test_bad_links_are_refused(void **state)
+static void test_bad_links_are_refused(void **)
 {
     static const char *const rows[][2] = {
         {"made-with 99.0.0 end 2s\n" WORLD, "newer"},
@@ -202,7 +194,6 @@ static void test_bad_links_are_refused(void **state)
         {HEAD WORLD "serve\n", "serve"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
     char *huge = calloc(1, LINK_RUN_MAX_BYTES + 2);
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_false(open_script_link(lab, rows[i][0]));
         assert_int_equal(lab->model.screen, PLACE_HOME);
@@ -217,11 +208,10 @@ static void test_bad_links_are_refused(void **state)
 }
 
 /* This also applies when the link's lines have not been validated. */
-static void test_a_link_session_writes_files_only_for_typed_commands(void **state)
+static void test_a_link_session_writes_files_only_for_typed_commands(void **)
 {
     static const char lines[] = HEAD WORLD "share a.lab\nat 1s chart a.svg\nact 1s 0 share b.lab\n";
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     assert_true(model_open_script(&lab->model, LINK_FILE, lines, strlen(lines)));
     run(lab, "run 2s");
     run(lab, "share mine.lab");
@@ -230,10 +220,9 @@ static void test_a_link_session_writes_files_only_for_typed_commands(void **stat
     close_lab(lab);
 }
 
-static void test_run_prints_a_link_that_plain_mode_opens(void **state)
+static void test_run_prints_a_link_that_plain_mode_opens(void **)
 {
     char output[8192] = "";
-    (void)state;
     FILE *pipe_stream = popen("link=$(\"$OUTAGE_PROGRAM\" run one-redis --until 2s --share a.lab "
                               "| tail -n 1) && echo \"$link\" && "
                               "echo 'print world.time' | \"$OUTAGE_PROGRAM\" --plain \"$link\"",
@@ -245,7 +234,7 @@ static void test_run_prints_a_link_that_plain_mode_opens(void **state)
     assert_int_equal(unlink("a.lab"), 0);
 }
 
-static void test_urls_open_only_known_content(void **state)
+static void test_urls_open_only_known_content(void **)
 {
     static const char *const equivalent[] = {
         "#connections", "#9", "#09-connections", "#%43onnections",
@@ -253,7 +242,6 @@ static void test_urls_open_only_known_content(void **state)
     static const char *const rejected[] = {"#../lessons/01-plug", "#%2Fetc%2Fpasswd", "#plug%00",
                                            "#."};
     struct address address;
-    (void)state;
     for (size_t i = 0; i < sizeof equivalent / sizeof *equivalent; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         assert_true(open_url(lab, equivalent[i]));
@@ -273,10 +261,9 @@ static void test_urls_open_only_known_content(void **state)
     close_lab(lab);
 }
 
-static void test_files_are_downloads_in_a_browser(void **state)
+static void test_files_are_downloads_in_a_browser(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     host.is_page = true;
     type(lab, "o");
     assert_shows(lab, "Drop a file");

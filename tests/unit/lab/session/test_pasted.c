@@ -27,9 +27,8 @@ static void assert_world_error(const char *script, const char *position, const c
         fail_msg("expected %s and %s in: %s", position, cause, message);
 }
 
-static void a_world_names_the_pasted_character(void **state)
+static void a_world_names_the_pasted_character(void **)
 {
-    (void)state;
     assert_world_error(STORE ZERO_WIDTH "run 5s\n", "w:3:1:", "invisible character (U+200B)");
     assert_world_error(STORE "kill c\u2060\n", "w:3:7:", "U+2060");
     assert_world_error(STORE "\u3164\n", "w:3:1:", "U+3164");
@@ -42,18 +41,16 @@ static void a_world_names_the_pasted_character(void **state)
     assert_world_error(STORE "  ~~~\n", "w:3:3:", "Markdown code fence");
 }
 
-static void a_harmless_character_does_not_hide_the_real_error(void **state)
+static void a_harmless_character_does_not_hide_the_real_error(void **)
 {
-    (void)state;
     assert_world_error("wrold \"a" NO_BREAK "b\" # " ZERO_WIDTH "\n", "w:1:1:", "`wrold`");
     assert_world_error(STORE "kill" NO_BREAK "d\n", "w:3:6:", "`d`");
     assert_world_error("\uFEFFwrold\r\n", "w:1:1:", "`wrold`");
     assert_world_error("\u2764\uFE0F\n", "w:1:1:", "unknown command");
 }
 
-static void errors_in_commands_and_arguments_name_the_pasted_character(void **state)
+static void errors_in_commands_and_arguments_name_the_pasted_character(void **)
 {
-    (void)state;
     struct error error;
     struct session *session = opened(WORLD);
     assert_false(session_line(session, "kill ca" ZERO_WIDTH "che", &error));
@@ -77,9 +74,8 @@ static void assert_markdown_error(const char *source, const char *expected)
 
 #define FRONT "---\ntitle: t\nasks: a\n---\n"
 
-static void a_markdown_file_reports_one_error_with_its_cause(void **state)
+static void a_markdown_file_reports_one_error_with_its_cause(void **)
 {
-    (void)state;
     assert_markdown_error(FRONT "## try\n```lab\nkill \xB0\n```\n```lab\nkill \xB0\n```\n",
                           "en.md:7:6: invalid UTF-8; save the file with UTF-8 encoding");
     assert_markdown_error(

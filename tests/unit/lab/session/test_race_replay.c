@@ -50,9 +50,8 @@ static void assert_has(const char *text, const char *expected)
         fail_msg("`%s` is not in:\n%s", expected, text);
 }
 
-static void a_lost_update_is_explained(void **state)
+static void a_lost_update_is_explained(void **)
 {
-    (void)state;
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     struct session *session = run_to_end(
         SHOP "route buy \"begin; lock item; n = select stock 2; update stock 2 = n - 1; unlock "
@@ -77,9 +76,8 @@ static void a_lost_update_is_explained(void **state)
     session_close(session);
 }
 
-static void a_read_before_the_lock_is_explained(void **state)
+static void a_read_before_the_lock_is_explained(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP
         "route buy \"n = select stock 1; lock item; update stock 1 = n - 1; unlock item\"\n" CLIENT(
@@ -89,9 +87,8 @@ static void a_read_before_the_lock_is_explained(void **state)
     session_close(session);
 }
 
-static void rows_carry_their_step_and_fault(void **state)
+static void rows_carry_their_step_and_fault(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP "route buy \"locked = select stock 1 timeout=9s; publisher = locked - 1; sleep 50ms; "
              "update stock 1 = publisher\"\n" CLIENT(
@@ -112,9 +109,8 @@ static void rows_carry_their_step_and_fault(void **state)
     session_close(session);
 }
 
-static void a_duplicate_in_a_called_route_is_explained(void **state)
+static void a_duplicate_in_a_called_route_is_explained(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP
         "route charge \"insert orders id\"\nroute pay \"call shop-2 charge; work 1ms\"\n" CLIENT(
@@ -129,9 +125,8 @@ static void a_duplicate_in_a_called_route_is_explained(void **state)
     session_close(session);
 }
 
-static void a_duplicate_in_generated_steps_is_explained(void **state)
+static void a_duplicate_in_generated_steps_is_explained(void **)
 {
-    (void)state;
     struct session *session =
         run_to_end(SHOP "set shop calls=db calls_op=insert external=2s\n" CLIENT(
             "people", "to=shop start=1s count=1 retry=1") "run 6s\n");
@@ -141,9 +136,8 @@ static void a_duplicate_in_generated_steps_is_explained(void **state)
     session_close(session);
 }
 
-static void an_expired_lease_is_explained(void **state)
+static void an_expired_lease_is_explained(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP "route job \"lock job in redis lease=1030ms; sleep 1.5s; unlock job\"\n" CLIENT(
             "one", "to=shop route=job start=1s count=1 timeout=9s")
@@ -158,9 +152,8 @@ static void an_expired_lease_is_explained(void **state)
     session_close(session);
 }
 
-static void a_stale_cache_is_explained(void **state)
+static void a_stale_cache_is_explained(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP "route show \"v = get redis stock:1; if v != nil return; v = select stock 1; "
              "set redis stock:1 = v\"\n"
@@ -176,9 +169,8 @@ static void a_stale_cache_is_explained(void **state)
     session_close(session);
 }
 
-static void an_event_without_a_row_is_explained(void **state)
+static void an_event_without_a_row_is_explained(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP
         "add rabbitmq broker on mq-1\n"
@@ -194,9 +186,8 @@ static void an_event_without_a_row_is_explained(void **state)
     session_close(session);
 }
 
-static void a_row_without_an_event_is_found_in_a_later_route(void **state)
+static void a_row_without_an_event_is_found_in_a_later_route(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP
         "add rabbitmq broker on mq-1\n"
@@ -210,9 +201,8 @@ static void a_row_without_an_event_is_found_in_a_later_route(void **state)
     session_close(session);
 }
 
-static void the_number_of_stored_pairs_is_bounded(void **state)
+static void the_number_of_stored_pairs_is_bounded(void **)
 {
-    (void)state;
     struct session *session =
         run_to_end(SHOP "route a \"work 1ms\"\nroute b \"work 1ms\"\nrun 1s\n");
     struct world *world = session_variant(session, 0)->world;
@@ -232,9 +222,8 @@ static void the_number_of_stored_pairs_is_bounded(void **state)
 }
 
 /* The second and third attempts repeat effects that have moved from the list to the hash table. */
-static void duplicates_in_a_long_loop_are_detected(void **state)
+static void duplicates_in_a_long_loop_are_detected(void **)
 {
-    (void)state;
     struct session *session = run_to_end(
         SHOP "add table items on db rows=150 value=1\n"
              "route copy \"all = select items limit 150; for item in all insert orders item; "
@@ -263,9 +252,8 @@ static uint64_t count_sign_up_deadlocks(const char *route, const char *expected)
     return deadlocks;
 }
 
-static void gap_deadlock_has_advice_that_works(void **state)
+static void gap_deadlock_has_advice_that_works(void **)
 {
-    (void)state;
     static const char *const locking_routes[] = {
         "begin; select stock k for update; sleep 50ms; insert stock k; commit",
         "begin; delete stock k; sleep 50ms; insert stock k; commit",
@@ -292,9 +280,8 @@ static void gap_deadlock_has_advice_that_works(void **state)
     assert_string_equal(collision.concept, "This is a deadlock.");
 }
 
-static void a_bad_mix_is_refused_at_its_column(void **state)
+static void a_bad_mix_is_refused_at_its_column(void **)
 {
-    (void)state;
     static const struct {
         const char *mix;
         uint32_t column;
@@ -318,9 +305,8 @@ static void a_bad_mix_is_refused_at_its_column(void **state)
     session_close(session);
 }
 
-static void curl_reads_the_clock_and_the_key_series(void **state)
+static void curl_reads_the_clock_and_the_key_series(void **)
 {
-    (void)state;
     struct session *session =
         run_to_end("machine a clock_offset=2s\nmachine b\nadd store kv on b\n"
                    "add mysql db on b auto_increment_increment=10\nadd table t on db rows=3\n"
@@ -333,9 +319,8 @@ static void curl_reads_the_clock_and_the_key_series(void **state)
     session_close(session);
 }
 
-static void curl_follows_a_route(void **state)
+static void curl_follows_a_route(void **)
 {
-    (void)state;
     static const char *const steps[][2] = {
         {"tell phones curl shop/buy", "200 OK\nbought"},
         {"route again \"insert stock 1\"", ""},

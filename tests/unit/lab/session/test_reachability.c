@@ -16,7 +16,7 @@ static void assert_reachability_message(struct session *session, const char *nam
     assert_string_equal(message, expected);
 }
 
-static void an_unreachable_component_gives_its_client_programs_error(void **unused)
+static void an_unreachable_component_gives_its_client_programs_error(void **)
 {
     static const struct {
         const char *command;
@@ -32,7 +32,6 @@ static void an_unreachable_component_gives_its_client_programs_error(void **unus
                 {"heal redis-1", REACHABILITY_OK, ""},
                 {"power-cut redis-1", REACHABILITY_NO_ROUTE,
                  "Could not connect to Redis at cache:6379: No route to host\n"}};
-    (void)unused;
     struct session *session = opened(WORLD);
     refused(session, "tell nobody PING", ERROR_NOTHING_NAMED, 6);
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -46,18 +45,16 @@ static void an_unreachable_component_gives_its_client_programs_error(void **unus
     session_close(session);
 }
 
-static void tell_to_a_stopped_component_is_refused(void **unused)
+static void tell_to_a_stopped_component_is_refused(void **)
 {
-    (void)unused;
     struct session *session = opened(WORLD "kill cache\n");
     session_build(session);
     refused(session, "tell cache PING", ERROR_NOT_UP, 6);
     session_close(session);
 }
 
-static void show_marks_settings_that_differ_from_the_config_file(void **unused)
+static void show_marks_settings_that_differ_from_the_config_file(void **)
 {
-    (void)unused;
     struct session *session = opened(WORLD);
     session_build(session);
     line(session, "show cache");

@@ -19,9 +19,8 @@
     "add client users on a to=chat op=ws connections=4 room=2 send=2/s timeout=1s "                \
     "retry=unlimited retry_delay=200ms"
 
-static void a_failure_names_its_origin(void **state)
+static void a_failure_names_its_origin(void **)
 {
-    (void)state;
     static const struct {
         const char *system, *fault, *reason, *component;
     } cases[] = {{ORDERS, "kill cache", "unavailable", "cache"},
@@ -62,9 +61,8 @@ static void a_failure_names_its_origin(void **state)
     }
 }
 
-static void waiting_requests_name_their_blocker_before_any_fails(void **state)
+static void waiting_requests_name_their_blocker_before_any_fails(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, TIERS "; set users timeout=1min");
     sampled_run_until(&run, 3000);
@@ -77,9 +75,8 @@ static void waiting_requests_name_their_blocker_before_any_fails(void **state)
     sampled_close(&run);
 }
 
-static void a_stopped_client_fails_what_it_never_sent(void **state)
+static void a_stopped_client_fails_what_it_never_sent(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, ORDERS);
     sampled_run_until(&run, 1000);
@@ -102,9 +99,8 @@ static void audit_record(void *audit, struct world *world, const struct record *
     request_audit_record(audit, world, record);
 }
 
-static void the_totals_match_an_independent_count(void **state)
+static void the_totals_match_an_independent_count(void **)
 {
-    (void)state;
     static const char *const stories[][7] = {
         {ORDERS, "kill orders", "set orders rate=300/s", "start orders", "pause orders",
          "resume orders"},

@@ -33,9 +33,8 @@ static void assert_shared_run_replays(struct session *session)
 
 /* --- Sharing ---------------------------------------------------------------------------------- */
 
-static void a_shared_run_contains_the_apps_input(void **unused)
+static void a_shared_run_contains_the_apps_input(void **)
 {
-    (void)unused;
     static struct shared shared;
     struct session *session = open_app_session(SHOP, true, 0);
     struct external_app_input port = {.kind = EXTERNAL_APP_EXPOSE_PORT, .port = 16379};
@@ -60,9 +59,8 @@ static void a_shared_run_contains_the_apps_input(void **unused)
     session_close(session);
 }
 
-static void requests_of_any_length_are_written(void **unused)
+static void requests_of_any_length_are_written(void **)
 {
-    (void)unused;
     static char packed[60000];
     static const uint32_t lengths[] = {0, 1, 990, 999, 1000, 1001, 5000, 30000};
     struct session *session = open_app_session(SHOP, true, 0);
@@ -85,9 +83,8 @@ static void requests_of_any_length_are_written(void **unused)
     session_close(session);
 }
 
-static void invalid_lines_are_reported(void **unused)
+static void invalid_lines_are_reported(void **)
 {
-    (void)unused;
     static const struct {
         const char *line;
         const struct error_code *id;
@@ -122,9 +119,8 @@ static void invalid_lines_are_reported(void **unused)
     }
 }
 
-static void placeholders_replace_the_data(void **unused)
+static void placeholders_replace_the_data(void **)
 {
-    (void)unused;
     static char text[65536];
     struct session *session = open_app_session(SHOP, true, 0);
     struct error error;
@@ -160,9 +156,8 @@ static void placeholders_replace_the_data(void **unused)
 
 /* --- Random runs ------------------------------------------------------------------------------ */
 
-static void any_run_can_be_shared(void **unused)
+static void any_run_can_be_shared(void **)
 {
-    (void)unused;
     static const char *const faults[] = {"pause cache for 80ms",
                                          "restart cache after 50ms",
                                          "set cache appendonly=yes",
@@ -198,9 +193,8 @@ static void any_run_can_be_shared(void **unused)
 
 /* --- The `again` command ---------------------------------------------------------------------- */
 
-static void a_rerun_with_another_setting_keeps_the_lost_keys(void **unused)
+static void a_rerun_with_another_setting_keeps_the_lost_keys(void **)
 {
-    (void)unused;
     struct session *session =
         open_app_session("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
                          "redis-1 save=\"\"\nadd guest shop on laptop\n",
@@ -248,9 +242,8 @@ static void a_rerun_with_another_setting_keeps_the_lost_keys(void **unused)
 
 /* The app continues after the fault and rewrites its first key, but the reported loss stays the
  * same. */
-static void writes_after_the_fault_hide_no_loss(void **unused)
+static void writes_after_the_fault_hide_no_loss(void **)
 {
-    (void)unused;
     struct session *session =
         open_app_session("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
                          "redis-1 save=\"\"\nadd guest shop on laptop\n",
@@ -282,9 +275,8 @@ static void writes_after_the_fault_hide_no_loss(void **unused)
 
 /* Like redis-cli and PHP, the app opens a connection for each request and closes it after the
  * response. */
-static void short_connections_wait_for_slower_responses(void **unused)
+static void short_connections_wait_for_slower_responses(void **)
 {
-    (void)unused;
     struct session *session =
         open_app_session("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
                          "redis-1 save=\"\"\nadd guest shop on laptop\n",
@@ -318,9 +310,8 @@ static void short_connections_wait_for_slower_responses(void **unused)
 }
 
 /* This key would clear a terminal's screen. */
-static void control_characters_in_a_key_are_escaped(void **unused)
+static void control_characters_in_a_key_are_escaped(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 0);
     assert_true(send_app_event(session, EXTERNAL_APP_CONNECT, 1));
     assert_true(says(session, 1, "SET a\x1b[2J\xff 1"));
@@ -332,9 +323,8 @@ static void control_characters_in_a_key_are_escaped(void **unused)
 
 /* While apps are served, `again` leaves the run unchanged and can be repeated any number of
  * times. */
-static void an_app_stays_connected(void **unused)
+static void an_app_stays_connected(void **)
 {
-    (void)unused;
     struct session *session = open_app_session(SHOP, true, 0);
     session_set_served(session, true);
     assert_true(send_app_event(session, EXTERNAL_APP_CONNECT, 1));

@@ -73,7 +73,7 @@ static void assert_refused(struct session *session, const char *marked, const ch
         assert_int_equal(region_hash(world_of(session)), before);
 }
 
-static void every_step_form_survives_parsing_and_printing(void **state)
+static void every_step_form_survives_parsing_and_printing(void **)
 {
     static const char *const routes[] = {
         "begin isolation=serializable retry=3 retry_delay=5ms; a = select t key for update; "
@@ -100,7 +100,6 @@ static void every_step_form_survives_parsing_and_printing(void **state)
     char buffer[COMMAND_BYTES];
     struct route_definition steps;
     struct error error;
-    (void)state;
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
         text_printf(&TEXT(buffer), "route r \"%s\"", routes[i]);
         line(session, buffer);
@@ -233,21 +232,19 @@ static const char *const invalid_routes[][2] = {
     {"l = select t limit 2; for k in l ^lock c:k", "cannot follow `for`"},
 };
 
-static void a_pipeline_on_redis_cluster_is_refused(void **state)
+static void a_pipeline_on_redis_cluster_is_refused(void **)
 {
     struct session *session = built(SYSTEM "add store node on n cluster-enabled=yes\n");
-    (void)state;
     assert_refused(session,
                    "route r \"l = select t limit 2; for k in l ^get node c:k pipeline=yes\"",
                    "not supported with Redis Cluster");
     session_close(session);
 }
 
-static void bad_routes_are_refused_at_their_column(void **state)
+static void bad_routes_are_refused_at_their_column(void **)
 {
     struct session *session = built(SYSTEM);
     char buffer[COMMAND_BYTES];
-    (void)state;
     for (size_t i = 0; i < sizeof invalid_routes / sizeof *invalid_routes; i++) {
         text_printf(&TEXT(buffer), "route r \"work 1ms; %s\"", invalid_routes[i][0]);
         assert_refused(session, buffer, invalid_routes[i][1]);
@@ -269,10 +266,9 @@ static void bad_routes_are_refused_at_their_column(void **state)
     session_close(session);
 }
 
-static void typed_commands_can_be_joined(void **state)
+static void typed_commands_can_be_joined(void **)
 {
     struct session *session = built(SYSTEM);
-    (void)state;
     refused(session, "kill card && kil cache", ERROR_UNKNOWN_COMMAND, 14);
     assert_true(holds(session, "card.up == 1"));
     line(session, "tell cache RPUSH l a && b && tell cache LLEN l");
@@ -284,10 +280,9 @@ static void typed_commands_can_be_joined(void **state)
     session_close(session);
 }
 
-static void edits_change_the_lines(void **state)
+static void edits_change_the_lines(void **)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");
-    (void)state;
     assert_refused(session, "edit r move ^commit before begin", "no open `begin`");
     assert_refused(session, "edit r remove ^select", "assigns the variable `n`");
     assert_refused(session, "edit r remove ^9", "matches no line");
@@ -321,13 +316,12 @@ static void edits_change_the_lines(void **state)
     session_close(session);
 }
 
-static void calls_cannot_form_a_cycle_and_used_components_cannot_be_removed(void **state)
+static void calls_cannot_form_a_cycle_and_used_components_cannot_be_removed(void **)
 {
     struct session *session =
         built(SYSTEM "route pay \"call lb charge; insert u\"\n"
                      "route plain \"call lb\"\n"
                      "add client c on m to=card route=pay:50%,plain:50% rate=0/s\n");
-    (void)state;
     assert_refused(session, "edit charge add \"work 1ms; ^call card pay\"", "call itself");
     assert_refused(session, "set card route=^plain", "call itself");
     line(session, "set card route=charge");
@@ -361,11 +355,10 @@ static void assert_file_error(const char *script, const char *expected)
     session_close(session);
 }
 
-static void blocks_are_joined_and_errors_point_at_their_lines(void **state)
+static void blocks_are_joined_and_errors_point_at_their_lines(void **)
 {
     struct session *session = built(" route r # \"comment\r\n\t lock  c # one\r\n# two\n\n"
                                     "\xC2\xA0 work 1ms; sleep 2s\n\n machine m\n");
-    (void)state;
     assert_lines(session, "r", "lock c; work 1ms; sleep 2s; unlock c");
     assert_int_not_equal(component_find(world_of(session), "m"), 0);
     session_close(session);
@@ -375,9 +368,8 @@ static void blocks_are_joined_and_errors_point_at_their_lines(void **state)
     assert_file_error("route r\nmachine m\n", "f:1:7: the route `r` has no steps");
 }
 
-static void on_candidate(void *user, const char *word, const char *help)
+static void on_candidate(void *user, const char *word, const char *)
 {
-    (void)help;
     text_printf(user, "%s ", word);
 }
 
@@ -388,10 +380,9 @@ static void assert_completes(struct session *session, const char *typed, const c
     assert_string_equal(buffer, expected);
 }
 
-static void outcomes_and_lines_are_available_at_the_prompt(void **state)
+static void outcomes_and_lines_are_available_at_the_prompt(void **)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");
-    (void)state;
     assert_completes(session, "print r.so", "r.sold-out ");
     assert_completes(session, "edit ", "charge r ");
     assert_completes(session, "edit r move un", "unlock ");
@@ -411,14 +402,13 @@ static void outcomes_and_lines_are_available_at_the_prompt(void **state)
     session_close(session);
 }
 
-static void a_saved_world_defines_routes_before_their_users(void **state)
+static void a_saved_world_defines_routes_before_their_users(void **)
 {
     char *saved = world_writer_merge(
         "machine m\nadd server a on m\nadd balancer lb on m to=a\nroute gone\n  work 1ms\n"
         "route r\n  call lb\n  # note\n  work 1ms\nadd server b on m route=r\n",
         "route s \"work 1ms\"\nedit s add \"sleep 1s\"\nset a route=s\nremove gone\n");
     struct session *session = built(saved);
-    (void)state;
     assert_lines(session, "r", "call lb; work 1ms");
     assert_lines(session, "s", "work 1ms; sleep 1s");
     assert_non_null(strstr(saved, "route=s"));
@@ -429,7 +419,7 @@ static void a_saved_world_defines_routes_before_their_users(void **state)
 
 /* Mutates a valid route word by word. Each result must be refused or survive a round trip
  * through printing. */
-static void mutated_routes_are_refused_or_survive_printing(void **state)
+static void mutated_routes_are_refused_or_survive_printing(void **)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");
     const struct world *world = world_of(session);
@@ -438,7 +428,6 @@ static void mutated_routes_are_refused_or_survive_printing(void **state)
     struct route_definition first, second;
     struct error error;
     unsigned accepted = 0;
-    (void)state;
     for (unsigned round = 0; round < 3000; round++) {
         struct text text = TEXT(source);
         text_clear(&text);

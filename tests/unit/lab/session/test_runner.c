@@ -42,11 +42,10 @@ static bool start(void *user, void *state, uint64_t index)
     return true;
 }
 
-static bool step(void *user, void *state, uint64_t max_events)
+static bool step(void *user, void *state, uint64_t)
 {
     struct search *search = user;
     struct worker *worker = state;
-    (void)max_events;
     search->steps[worker->index]++;
     sched_yield();
     return ++worker->steps >= search->length[worker->index];
@@ -105,9 +104,8 @@ static void assert_every_run_executes_once(unsigned jobs, uint64_t window)
         assert_int_equal(search.steps[i], search.length[i]);
 }
 
-static void threads_execute_every_run_once(void **state)
+static void threads_execute_every_run_once(void **)
 {
-    (void)state;
     for (unsigned jobs = 1; jobs <= 64; jobs *= 2) {
         assert_every_run_executes_once(jobs, 0);
         assert_every_run_executes_once(jobs, 3);
@@ -117,9 +115,8 @@ static void threads_execute_every_run_once(void **state)
 
 /* An address space limit of 0 leaves no room for a stack.  This test comes first, because the C
  * library reuses the stacks of threads that have ended. */
-static void the_calling_thread_does_the_work_if_no_thread_starts(void **state)
+static void the_calling_thread_does_the_work_if_no_thread_starts(void **)
 {
-    (void)state;
 #if defined(SANITIZED) || !defined(__linux__)
     skip();
 #else
@@ -136,10 +133,9 @@ static void the_calling_thread_does_the_work_if_no_thread_starts(void **state)
 #endif
 }
 
-static void slices_rotate_among_the_workers(void **state)
+static void slices_rotate_among_the_workers(void **)
 {
     static const uint64_t orders[][3] = {{0, 1, 2}, {2, 1, 0}};
-    (void)state;
     for (unsigned is_interleaved = 0; is_interleaved < 2; is_interleaved++) {
         struct search search = {.runs = 3, .length = {4, 3, 2}};
         struct runner *runner = runner_open(&ops, &search, is_interleaved ? 3 : 1);
@@ -153,12 +149,11 @@ static void slices_rotate_among_the_workers(void **state)
     }
 }
 
-static void a_parallel_slice_advances_the_run_of_every_worker_once(void **state)
+static void a_parallel_slice_advances_the_run_of_every_worker_once(void **)
 {
     struct search search = {.runs = 3, .length = {3, 1, 2}};
     struct runner *runner = runner_open(&ops, &search, 2);
     static const unsigned steps[][3] = {{1, 1, 0}, {2, 1, 1}, {3, 1, 2}};
-    (void)state;
     for (size_t slice = 0; slice < 3; slice++) {
         assert_true(runner_slice_in_parallel(runner, 1));
         for (size_t run = 0; run < 3; run++)
@@ -169,9 +164,8 @@ static void a_parallel_slice_advances_the_run_of_every_worker_once(void **state)
     runner_close(runner);
 }
 
-static void the_first_failure_in_order_wins(void **state)
+static void the_first_failure_in_order_wins(void **)
 {
-    (void)state;
     for (unsigned jobs = 1; jobs <= 8; jobs *= 2) {
         struct search search = {
             .runs = RUNS, .length = {300, 200, 1, ENDLESS}, .fails = {[1] = true, [2] = true}};
@@ -181,10 +175,9 @@ static void the_first_failure_in_order_wins(void **state)
     }
 }
 
-static void poll_cancels_runs_in_progress(void **state)
+static void poll_cancels_runs_in_progress(void **)
 {
     struct search search = {.runs = 4, .length = {ENDLESS, 5, ENDLESS, ENDLESS}, .cancel_after = 1};
-    (void)state;
     assert_false(run(&ops, &search, 2));
     assert_int_equal(search.finished, 1);
     assert_int_equal(search.steps[3], 0);
@@ -196,11 +189,10 @@ static bool abandon_endless(void *user, void *state)
     return search->length[((struct worker *)state)->index] != ENDLESS;
 }
 
-static void sync_abandons_a_run(void **state)
+static void sync_abandons_a_run(void **)
 {
     struct search search = {.runs = 3, .length = {5, ENDLESS, 5}};
     struct runner_ops with_sync = ops;
-    (void)state;
     with_sync.sync = abandon_endless;
     assert_true(run(&with_sync, &search, 2));
     assert_int_equal(search.started, 3);

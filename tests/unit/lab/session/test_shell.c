@@ -40,7 +40,7 @@ static const char parts[] = "machine a\nmachine b\nmachine c\nmachine d\n"
                             "add server web on c restart=always restart_by=docker\n"
                             "add server pods on c\ndeploy pods\n";
 
-static void lines_become_commands(void **state)
+static void lines_become_commands(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli -h cache INFO replication", "tell cache INFO replication"},
@@ -98,7 +98,6 @@ static void lines_become_commands(void **state)
         {"ssh a 'top", "!The line has an unterminated quote"}};
     struct session *session = built(parts);
     struct shell shell = {0};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         const char *expected = rows[i][1];
         enum shell_action expected_result = *expected == '='   ? SHELL_PRINT
@@ -114,7 +113,7 @@ static void lines_become_commands(void **state)
     session_close(session);
 }
 
-static void pipes_filter_like_the_real_programs(void **state)
+static void pipes_filter_like_the_real_programs(void **)
 {
     static const char *const rows[][2] = {
         {"grep e", "one\nthree\nfive\n"},
@@ -138,7 +137,6 @@ static void pipes_filter_like_the_real_programs(void **state)
         {"cut -d o -f 9 | sort | uniq -c | sort -n | tail -1", "      3 \n"}};
     struct session *session = built(parts);
     struct shell shell = {0};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100], output[100];
         struct text text = TEXT(output);
@@ -153,10 +151,9 @@ static void pipes_filter_like_the_real_programs(void **state)
     session_close(session);
 }
 
-static void print_queries_the_monitor(void **state)
+static void print_queries_the_monitor(void **)
 {
     struct oncall *oncall = open_acknowledged_incident();
-    (void)state;
     assert_output_has(oncall, "print errors-high", "errors-high  firing for ");
     assert_output_has(oncall, "print users.throughput < 20",
                       "{name=\"users\"}                  0\n");
@@ -170,10 +167,9 @@ static void print_queries_the_monitor(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void an_ssh_session_lasts_until_exit(void **state)
+static void an_ssh_session_lasts_until_exit(void **)
 {
     struct oncall *oncall = open_acknowledged_incident();
-    (void)state;
     assert_output_has(oncall, "top", "This command runs on a host");
     assert_output_has(oncall, "ssh api-2", "host-2  machine");
     assert_string_equal(oncall_host(oncall), "host-2");
@@ -190,7 +186,7 @@ static void an_ssh_session_lasts_until_exit(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_shell_command_that_changes_something_counts_as_a_change(void **state)
+static void a_shell_command_that_changes_something_counts_as_a_change(void **)
 {
     static const struct {
         const char *line;
@@ -204,7 +200,6 @@ static void a_shell_command_that_changes_something_counts_as_a_change(void **sta
                 {"tell host-1 sudo systemctl start api-1", true},
                 {"docker kill api-2", true}};
     struct oncall *oncall = open_acknowledged_incident();
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t first_entry = oncall_entry_count(oncall);
         run_oncall_command(oncall, rows[i].line);
@@ -217,10 +212,9 @@ static void a_shell_command_that_changes_something_counts_as_a_change(void **sta
     drill_close(drill_of(oncall));
 }
 
-static void chained_commands_run_one_at_a_time(void **state)
+static void chained_commands_run_one_at_a_time(void **)
 {
     struct oncall *oncall = open_acknowledged_incident();
-    (void)state;
     assert_output_has(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
     assert_output_has(oncall, "ssh host-2 'cd /var/log && ls'", "redis\n");
     assert_output_has(oncall, "ssh host-2 pwd", "/root");
@@ -241,13 +235,12 @@ static void chained_commands_run_one_at_a_time(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_pasted_change_in_a_chain_waits_for_a_prediction(void **state)
+static void a_pasted_change_in_a_chain_waits_for_a_prediction(void **)
 {
     static const char *const commands[] = {
         "docker logs api-1", "kubectl logs api-1", "nc -zv api-1 80",   "top",
         "free -m",           "pkill redis",        "rabbitmqctl status"};
     struct oncall *oncall = open_acknowledged_incident();
-    (void)state;
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
         assert_int_equal(drill_chat_classify(drill_of(oncall), "Mina", commands[i]),
                          ONCALL_LINE_COMMAND);
@@ -266,7 +259,7 @@ static void a_pasted_change_in_a_chain_waits_for_a_prediction(void **state)
 
 /* Each row has a command typed by a user who did not know the cause, and part of the expected
  * output. */
-static void three_incidents_respond_to_a_new_users_commands(void **state)
+static void three_incidents_respond_to_a_new_users_commands(void **)
 {
     static const char *const rows[][2] = {
         {OUTAGE_SOURCE_DIR "/on-call/04-slow-checkout", NULL},
@@ -376,7 +369,6 @@ static void three_incidents_respond_to_a_new_users_commands(void **state)
         {"redis-cli -h redis-1 --scan | head -3", "\nk:"},
         {"ssh worker ps aux", "worker"}};
     struct oncall *oncall = NULL;
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i][1]) {
             assert_output_has(oncall, rows[i][0], rows[i][1]);
@@ -389,10 +381,9 @@ static void three_incidents_respond_to_a_new_users_commands(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_stopped_process_can_be_resumed(void **state)
+static void a_stopped_process_can_be_resumed(void **)
 {
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     assert_null(strstr(run_oncall_command(oncall, "ssh worker"), "configuration file"));
     assert_output_has(oncall, "ps -eo stat,cmd | grep worker", "T");

@@ -62,10 +62,9 @@ static bool serves_logins(struct world *world)
     return plain_metric(world, "logins.acked") > before;
 }
 
-static void an_edit_waits_for_the_new_process(void **unused)
+static void an_edit_waits_for_the_new_process(void **)
 {
     struct world *world = app_world();
-    (void)unused;
     edit_type(world, "ls /opt/chat", "chat.jar");
     edit_type(world, "sed -i 's/threads: 4/threads: 8/; s/false/true/'" YAML, "");
     edit_type(world, "sed -i s/320m/256m/g" ENVIRONMENT, "");
@@ -91,7 +90,7 @@ static void an_edit_waits_for_the_new_process(void **unused)
     plain_close(world);
 }
 
-static void a_wrong_address_stops_the_start(void **unused)
+static void a_wrong_address_stops_the_start(void **)
 {
     static const char *const rows[][2] = {
         {"localhost/chat", "ConnectException: Connection refused"},
@@ -99,7 +98,6 @@ static void a_wrong_address_stops_the_start(void **unused)
         {"db-9/chat", "UnknownHostException: db-9"},
         {"db-1:33o6/chat", "Failed to parse the host:port pair 'db-1:33o6'."},
         {"db-1/chats", "Unknown database 'chats'"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = app_world();
         char line[128];
@@ -121,7 +119,7 @@ static void a_wrong_address_stops_the_start(void **unused)
     }
 }
 
-static void a_broken_file_fails_every_start(void **unused)
+static void a_broken_file_fails_every_start(void **)
 {
     static const char *const rows[][3] = {
         {"sed -i 's/  inbound/\\tinbound/'" YAML, "yaml", "cannot start any token"},
@@ -129,7 +127,6 @@ static void a_broken_file_fails_every_start(void **unused)
         {"rm" YAML, "value", "Failed to configure a DataSource"},
         {"sed -i s/Xmx320m/Xmx64m/" ENVIRONMENT, "jvm", "Initial heap size set to a larger value"},
         {"rm" ENVIRONMENT, "environment", "Failed to load environment files"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = app_world();
         edit_type(world, "cp" YAML ENVIRONMENT " /tmp", "");
@@ -152,10 +149,9 @@ static void a_broken_file_fails_every_start(void **unused)
     }
 }
 
-static void the_other_addresses_count_too(void **unused)
+static void the_other_addresses_count_too(void **)
 {
     struct world *world = app_world();
-    (void)unused;
     edit_type(world, "sed -i /redis.host/d" YAML, "");
     restart_app(world);
     expect_fact(world, "running", "redis_host", "localhost");
@@ -176,10 +172,9 @@ static void the_other_addresses_count_too(void **unused)
     plain_close(world);
 }
 
-static void saving_names_what_is_not_simulated(void **unused)
+static void saving_names_what_is_not_simulated(void **)
 {
     struct world *world = app_world();
-    (void)unused;
     edit_type(world, "echo 'chat.inbound-thread: 8' >>" YAML, "in the lab: chat.inbound-thread");
     edit_type(world, "echo 'a: b' >>" YAML, "!username");
     edit_type(world, "sed -i 's/^JAVA/export JAVA/'" ENVIRONMENT, "in the lab: export JAVA_OPTS");

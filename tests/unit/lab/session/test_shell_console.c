@@ -7,7 +7,7 @@ static const char three_hosts[] =
     "add store b on redis-2 config-file=/etc/redis/redis.conf restart=always\n"
     "add sentinel s on redis-2 watch=a\n";
 
-static void the_redis_prompt_follows_its_connection(void **state)
+static void the_redis_prompt_follows_its_connection(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli", "127.0.0.1:6379> "},
@@ -40,11 +40,10 @@ static void the_redis_prompt_follows_its_connection(void **state)
          "down-after-milliseconds\n30000\n"},
         {"echo ping | redis-cli", "PONG\n"},
         {"config set appendonly yes", "!*redis-cli config set appendonly yes"}};
-    (void)state;
     ASSERT_DIALOGUE(three_hosts, rows);
 }
 
-static void expansions_match_bash_within_their_limits(void **state)
+static void expansions_match_bash_within_their_limits(void **)
 {
     static const char *const rows[][2] = {
         {"echo r-{1..3}:1 {3..1} {09..10} # c", "r-1:1 r-2:1 r-3:1 3 2 1 09 10\n"},
@@ -66,11 +65,10 @@ static void expansions_match_bash_within_their_limits(void **state)
         {"sudo emacs /etc/redis/redis.conf", "!`emacs` is not simulated. Use: nano*"},
         {"redis-server s.conf --sentinel", "!*systemctl start redis-sentinel"},
         {"systemclt status", "!*Did you mean `systemctl`?"}};
-    (void)state;
     ASSERT_DIALOGUE(three_hosts, rows);
 }
 
-static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **state)
+static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli echo 'curl: (7): No such file or directory' > /dev/null; echo $?", "0\n"},
@@ -87,7 +85,6 @@ static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **state)
         {"pkill -9 redis; systemctl stop redis; sleep 1; pgrep redis || echo down", "down\n"},
         {"ssh redis-2 systemctl stop redis-sentinel redis; echo next", "^C\n*)"},
         {"ssh redis-2 systemctl status sentinel", "○ redis-sentinel.service *"}};
-    (void)state;
     ASSERT_DIALOGUE(three_hosts, rows);
 }
 
@@ -96,7 +93,7 @@ static const char empty_cluster[] =
     "add store a on redis-1 cluster-enabled=yes\nadd store b on redis-2 cluster-enabled=yes\n"
     "add store c on redis-3 cluster-enabled=yes\n";
 
-static void a_question_holds_the_line_and_c_follows_moved(void **state)
+static void a_question_holds_the_line_and_c_follows_moved(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli --cluster create redis-{1..3}:6379; echo after", "*(type 'yes' to accept): "},
@@ -116,17 +113,15 @@ static void a_question_holds_the_line_and_c_follows_moved(void **state)
         {"exit", ""},
         {"redis-cli -c get foo",
          "Could not connect to Redis at 10.0.0.3:6379: Connection refused"}};
-    (void)state;
     ASSERT_DIALOGUE(empty_cluster, rows);
 }
 
-static void collect_candidate(void *user, const char *word, const char *help)
+static void collect_candidate(void *user, const char *word, const char *)
 {
-    (void)help;
     text_printf(user, "%s ", word);
 }
 
-static void tab_completes_the_last_command(void **state)
+static void tab_completes_the_last_command(void **)
 {
     static const char *const rows[][2] = {
         {"sc", "scp "},
@@ -137,7 +132,6 @@ static void tab_completes_the_last_command(void **state)
         {"cp /var/lib/re", "/var/lib/redis/ "}};
     char words[400], line[100], id[48];
     struct test_console console;
-    (void)state;
     open_console(&console, empty_cluster);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         session_complete(console.session, rows[i][0], collect_candidate, &TEXT_CLEARED(words));
@@ -166,7 +160,7 @@ static const char nginx_and_app[] =
                 "-H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==' "
 
 /* The pages, titles and log formats were recorded from Debian's nginx 1.22.1 and curl 7.88.1. */
-static void nginx_has_its_own_processes_pages_and_logs(void **state)
+static void nginx_has_its_own_processes_pages_and_logs(void **)
 {
     static const char *const rows[][2] = {
         {"ps aux | grep www-data", "www-data *nginx: worker process\n"},
@@ -194,11 +188,10 @@ static void nginx_has_its_own_processes_pages_and_logs(void **state)
         {"ulimit -n", "1024"},
         {"ulimit -n 4096; ulimit -n", "4096"},
         {"ulimit -Sn 5000", "*Invalid argument"}};
-    (void)state;
     ASSERT_DIALOGUE(nginx_and_app, rows);
 }
 
-static void curl_sends_its_headers_and_reuses_connections(void **state)
+static void curl_sends_its_headers_and_reuses_connections(void **)
 {
     static const char *const rows[][2] = {
         {"curl -s -o /dev/null -o /dev/null -w '%{num_connects}' lb lb", "10\n"},
@@ -212,14 +205,13 @@ static void curl_sends_its_headers_and_reuses_connections(void **state)
         {CURL_UPGRADE "-H 'Origin: http://other' lb/ws", "403\n"},
         {CURL_STATUS "-H 'Host:' lb", "400\n"}};
     static const char *const same_port[][2] = {{CURL_STATUS "lb", "502\n"}};
-    (void)state;
     ASSERT_DIALOGUE(nginx_and_app, rows);
     ASSERT_DIALOGUE("machine redis-1\nadd server app on redis-1\n"
                     "add balancer lb on redis-1 to=app check=no max_fails=1\nat 1s kill app\n",
                     same_port);
 }
 
-static void log_prefixes_do_not_depend_on_the_message(void **state)
+static void log_prefixes_do_not_depend_on_the_message(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli EVAL \"redis.log(redis.LOG_NOTICE, 'Error: Connecting to MASTER')\" 0", "*"},
@@ -230,7 +222,6 @@ static void log_prefixes_do_not_depend_on_the_message(void **state)
         {"redis-cli BGSAVE; sleep 1; redis-cli SAVE; sleep 1", "*"},
         {"grep -c ':C .*DB saved' /var/log/redis/redis-server.log", "1\n"},
         {"grep -c ':M .*DB saved' /var/log/redis/redis-server.log", "1\n"}};
-    (void)state;
     ASSERT_DIALOGUE(three_hosts, rows);
 }
 

@@ -25,7 +25,7 @@ static uint64_t read_number(struct test_console *console, const char *line)
     return number;
 }
 
-static void output_goes_to_a_file(void **state)
+static void output_goes_to_a_file(void **)
 {
     static const char *const rows[][2] = {
         {"jstack $(pgrep java) > dump.txt", ""},
@@ -43,11 +43,10 @@ static void output_goes_to_a_file(void **state)
         {"free > /tmp", "bash: /tmp: Is a directory"},
         {"free > /etc/hosts", "!`/etc/hosts` cannot be written here*"},
         {"free > a | head", "!Only these redirections*"}};
-    (void)state;
     ASSERT_DIALOGUE(CHAT, rows);
 }
 
-static void long_output_is_saved_whole_or_not_at_all(void **state)
+static void long_output_is_saved_whole_or_not_at_all(void **)
 {
     static const char *const rows[][2] = {
         {"jstack $(pgrep java) > a; cat a a > b; grep -c 'threads: ' b", "2\n"},
@@ -58,14 +57,13 @@ static void long_output_is_saved_whole_or_not_at_all(void **state)
         {"sed -i 1,100d b", "!The edit is too large*"},
         {"cat a b | grep -c 'threads: '", "4\n"},
         {"hostname > b; cat b", "redis-1\n"}};
-    (void)state;
     ASSERT_DIALOGUE(HOSTS "add server chat on redis-1 stack=tomcat external=1min\n"
                           "add client users on app-1 to=chat op=http rate=max connections=50 "
                           "timeout=1h\n",
                     rows);
 }
 
-static void time_reports_simulated_time(void **state)
+static void time_reports_simulated_time(void **)
 {
     static const char *const rows[][2] = {
         {"time sleep 61.5", "\nreal\t1m1.501s\nuser\t0m0.001s\nsys\t0m0.000s\n"},
@@ -75,7 +73,6 @@ static void time_reports_simulated_time(void **state)
         {"time ping -c 3 app-1 | grep -c icmp_seq", "3\n\nreal\t0m2.0*"},
         {"ssh app-1 time sleep 3; hostname", "\nreal\t0m3.001s*s\nredis-1"},
         {"time systemctl stop report", "\nreal\t0m30.0*"}};
-    (void)state;
     ASSERT_DIALOGUE(
         HOSTS "route slow \"sleep 1500ms\"\n"
               "add server chat on redis-1 stack=tomcat port=8080 route=slow\n"
@@ -84,7 +81,7 @@ static void time_reports_simulated_time(void **state)
         rows);
 }
 
-static void exit_returns_to_the_previous_login(void **state)
+static void exit_returns_to_the_previous_login(void **)
 {
     static const char *const rows[][2] = {{"ssh app-1", ""},
                                           {"cd /tmp", ""},
@@ -99,11 +96,10 @@ static void exit_returns_to_the_previous_login(void **state)
                                           {"exit", "logout*"},
                                           {"hostname", "redis-1"},
                                           {"exit", "!This is your login shell*"}};
-    (void)state;
     ASSERT_DIALOGUE(HOSTS "at 10s power-cut app-1\n", rows);
 }
 
-static void the_unit_file_has_the_simulated_settings(void **state)
+static void the_unit_file_has_the_simulated_settings(void **)
 {
     static const char *const rows[][2] = {
         {"grep -E 'Restart|Limit|Env' /etc/systemd/system/chat.service",
@@ -116,14 +112,12 @@ static void the_unit_file_has_the_simulated_settings(void **state)
         {"ssh app-1 cat /etc/systemd/system/chat.service", "*: No such file or directory\n"},
         {"ssh app-1 cat /etc/default/chat", "cat: /etc/default/chat: No such file or directory\n"},
         {"ssh app-1 cat /etc/mysql/my.cnf", "*: No such file or directory\n"}};
-    (void)state;
     ASSERT_DIALOGUE(CHAT, rows);
 }
 
-static void sizes_agree_between_tools(void **state)
+static void sizes_agree_between_tools(void **)
 {
     struct test_console console;
-    (void)state;
     open_console(&console, CHAT);
 
     const uint64_t used_kib = read_number(&console, "df | awk '/vda1/ {print $3}'");
@@ -137,10 +131,9 @@ static void sizes_agree_between_tools(void **state)
     session_close(console.session);
 }
 
-static void a_full_disk_uses_no_more_than_its_size(void **state)
+static void a_full_disk_uses_no_more_than_its_size(void **)
 {
     struct test_console console;
-    (void)state;
     open_console(&console, "machine redis-1 disk-size=1800MB\nfill-disk redis-1\n");
     assert_int_equal(read_number(&console, "df | awk '/vda1/ {print $3}'"),
                      read_number(&console, "df | awk '/vda1/ {print $2}'"));
@@ -148,11 +141,10 @@ static void a_full_disk_uses_no_more_than_its_size(void **state)
 }
 
 /* One request computes for a minute, while short ones keep the other threads busy. */
-static void top_leads_to_the_busy_thread_of_the_dump(void **state)
+static void top_leads_to_the_busy_thread_of_the_dump(void **)
 {
     struct test_console console;
     char line[100];
-    (void)state;
     open_console(&console, HOSTS "route spin \"work 1min\"\nroute wait \"sleep 50ms\"\n"
                                  "add server chat on redis-1 stack=tomcat service=1ms\n"
                                  "add client users on app-1 to=chat op=http route=wait rate=100/s "

@@ -26,7 +26,7 @@ static void edit_play(const char *const rows[][2])
     plain_close(world);
 }
 
-static void an_edit_waits_for_the_next_start(void **unused)
+static void an_edit_waits_for_the_next_start(void **)
 {
     static const char *const rows[][2] = {
         {"sed -i -e 's/^appendonly no/appendonly yes/' -e '/^save/c save 100 1'" CONF, ""},
@@ -49,11 +49,10 @@ static void an_edit_waits_for_the_next_start(void **unused)
         {"redis-cli role", "\"connect\"\n5) (integer) -1"},
         {"tell node replicaof no one", "ERR REPLICAOF not allowed in cluster mode."},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
-static void a_rewrite_overwrites_edits_and_keeps_comments(void **unused)
+static void a_rewrite_overwrites_edits_and_keeps_comments(void **)
 {
     static const char *const rows[][2] = {
         {"echo -e '# a\\nappendonly yes\\nfoo bar\\nappendonly x' >" CONF, ""},
@@ -71,11 +70,10 @@ static void a_rewrite_overwrites_edits_and_keeps_comments(void **unused)
         {"sed -i 'p;p;p;p;p;p;p'" CONF, ""},
         {"sed -i p" CONF, "at most 4,096 bytes"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
-static void sentinel_loads_and_overwrites_its_file(void **unused)
+static void sentinel_loads_and_overwrites_its_file(void **)
 {
     static const char *const rows[][2] = {
         {"tell s sentinel remove r", "OK"},
@@ -94,13 +92,12 @@ static void sentinel_loads_and_overwrites_its_file(void **unused)
         {"tell s sentinel monitor m 127.0.0.1 6379 2", "OK"},
         {"journalctl -u s", "+monitor master m 127.0.0.1 6379 quorum 2"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
 #define AOF " /var/lib/redis/appendonlydir/appendonly.aof"
 
-static void configuration_files_are_ordinary_files(void **unused)
+static void configuration_files_are_ordinary_files(void **)
 {
     static const char *const rows[][2] = {
         {"cp" CONF " old", ""},
@@ -128,11 +125,10 @@ static void configuration_files_are_ordinary_files(void **unused)
         {"cp -r /etc/redis saved", ""},
         {"ls saved", "redis.conf\nredis.conf.bak\nsentinel.conf\n"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
-static void the_file_decides_where_the_data_is(void **unused)
+static void the_file_decides_where_the_data_is(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli set k v", "OK"},
@@ -160,11 +156,10 @@ static void the_file_decides_where_the_data_is(void **unused)
         {"redis-cli dbsize", "(integer) 1"},
         {"ls /var/lib/redis/new", "b.rdb"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
-static void data_files_can_be_read_and_verified(void **unused)
+static void data_files_can_be_read_and_verified(void **)
 {
     static const char *const rows[][2] = {
         {"redis-cli config set appendonly yes", "OK"},
@@ -192,12 +187,11 @@ static void data_files_can_be_read_and_verified(void **unused)
         {"head" AOF ".1.incr.aof", "SELECT"},
         {"tail" AOF ".1.incr.aof", "!SELECT"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
 /* The checksums and the hunks are those of GNU coreutils and diffutils. */
-static void a_long_file_is_saved_in_parts(void **unused)
+static void a_long_file_is_saved_in_parts(void **)
 {
     static const char *const rows[][2] = {
         {"echo '한글 \"a\" \\ $b # 0123456789' > f", ""},
@@ -215,11 +209,10 @@ static void a_long_file_is_saved_in_parts(void **unused)
         {"sed -i -e '1a y' -e '2d;3d' -e s/y/z/ -e 3,8d f", ""},
         {"cat f", "2\ny\n  x\n"},
         {NULL, NULL}};
-    (void)unused;
     edit_play(rows);
 }
 
-static void a_bad_line_fails_the_start(void **unused)
+static void a_bad_line_fails_the_start(void **)
 {
     static const char *const rows[][3] = {
         {"r", "appendonly maybe", "argument must be 'yes' or 'no'"},
@@ -234,7 +227,6 @@ static void a_bad_line_fails_the_start(void **unused)
         {"s", "sentinel monitor m a 6379 2", "Can't resolve instance hostname."},
         {"s", "sentinel monitor m 10.0.0.1 6379", "Unrecognized sentinel configuration statement."},
         {"s", "sentinel failover-timeout m 5", "No such master with specified name."}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = edit_world();
         const char *name = rows[i][0], *path = *name == 'r' ? CONF : SENTINEL;

@@ -6,7 +6,7 @@
 
 #define APP "add server chat on redis-1 stack=tomcat port=8080 "
 
-static void the_journal_says_why_a_process_died(void **state)
+static void the_journal_says_why_a_process_died(void **)
 {
     static const char *const rows[][2] = {
         {"dmesg | grep -o 'process [0-9]* (.*)'", "process * (java)\n"},
@@ -34,25 +34,23 @@ static void the_journal_says_why_a_process_died(void **state)
          "*(code=exited, status=143)\n"},
         {"journalctl -u chat -o cat | tail -2",
          "chat.service: Deactivated successfully.\nStopped chat.service.\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1 ram=1GiB\n" APP "heap=320m restart=always RestartSec=3s\n"
                     "at 2s set redis-1 ram=32MiB\nat 4s set redis-1 ram=1GiB\n",
                     rows);
 }
 
-static void a_reversed_journal_reverses_every_line(void **state)
+static void a_reversed_journal_reverses_every_line(void **)
 {
     static const char *const rows[][2] = {
         {"systemctl kill -s KILL chat; sleep 1; journalctl -u chat -o cat -r -n 2",
          "chat.service: Failed with result 'signal'.\n"
          "chat.service: Main process exited, code=killed, status=9/KILL\n"},
         {"journalctl -u chat -o cat -r | head -1", "chat.service: Failed with result 'signal'.\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\n" APP "\n", rows);
 }
 
 /* The selections and exit statuses are those of lsof 4.95. */
-static void lsof_combines_its_options_with_or(void **state)
+static void lsof_combines_its_options_with_or(void **)
 {
 #define PORTS " | grep -o ':[0-9]* '"
     static const char *const rows[][2] = {
@@ -65,37 +63,34 @@ static void lsof_combines_its_options_with_or(void **state)
         {"lsof -nP -c java -c redis -sTCP:ESTABLISHED,LISTEN" PORTS, ":8080 \n:6379 \n"},
         {"lsof -nP -c java -i :6379 -sTCP:^LISTEN || echo none", "none\n"},
         {"lsof -t -c java -c absent || echo incomplete", "*\nincomplete\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\n" APP "\nadd store cache on redis-1\n", rows);
 }
 
 /* OpenJDK 17 and Node.js both raise their soft limit to the hard one. */
-static void a_runtime_has_equal_limits_on_open_files(void **state)
+static void a_runtime_has_equal_limits_on_open_files(void **)
 {
     static const char *const rows[][2] = {
         {"grep 'open files' /proc/$(pgrep java)/limits",
          "Max open files            1024                 1024  *"},
         {"grep 'open files' /proc/$(pgrep node)/limits",
          "Max open files            1024                 1024  *"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\n" APP "nofile=1024\n"
                     "add server web on redis-1 stack=node nofile=1024\n",
                     rows);
 }
 
-static void the_journal_keeps_the_levels_of_an_app(void **state)
+static void the_journal_keeps_the_levels_of_an_app(void **)
 {
     static const char *const rows[][2] = {
         {"journalctl -u chat | grep -m 1 ERROR | grep -c ' redis-1 java.[0-9]*.: 2026-01-01T'",
          "1\n"},
         {"journalctl -u chat -p err", "-- No entries --\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\nmachine db-1\nadd mysql mysql on db-1\nkill mysql\n" APP
                     "calls_at_start=mysql calls=mysql connectionTimeout=1s\n",
                     rows);
 }
 
-static void systemd_waits_for_a_redis_that_cannot_save(void **state)
+static void systemd_waits_for_a_redis_that_cannot_save(void **)
 {
     static const char *const rows[][2] = {
         {"du -sh /var/log/* | sort -rh | head -1", "7.5G\t/var/log/debug.log.1\n"},
@@ -107,13 +102,12 @@ static void systemd_waits_for_a_redis_that_cannot_save(void **state)
         {"rm /var/log/debug.log.1; redis-cli shutdown; sleep 2; systemctl is-active redis",
          "*active\n"},
         {"journalctl -u redis | grep -c 'Started\\|Killing'", "2\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1 disk-size=8GB\nadd store redis on redis-1 save=\"3600 1\"\n"
                     "tell redis SET a 1\nfill-disk redis-1\n",
                     rows);
 }
 
-static void files_have_dates_and_grep_reads_several(void **state)
+static void files_have_dates_and_grep_reads_several(void **)
 {
     static const char *const rows[][2] = {
         {"mkdir b; cd b; echo 'a=1' > new; echo 'A=2' > old; echo x > older", ""},
@@ -139,19 +133,17 @@ static void files_have_dates_and_grep_reads_several(void **state)
         {"du -a", "4\t./new\n4\t./old\n4\t./older\n16\t.\n"},
         {"find . -type f -mtime +1 -delete; ls", "new\n"},
         {"ulimit -a | grep open", "open files                          (-n) 1024\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\n", rows);
 }
 
-static void nginx_listens_with_its_own_backlog(void **state)
+static void nginx_listens_with_its_own_backlog(void **)
 {
     static const char *const rows[][2] = {{"ss -tln | grep ':80 ' | awk '{print $3}'", "511\n"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\n" APP "\nadd balancer lb on redis-1 to=chat program=nginx\n",
                     rows);
 }
 
-static void mysql_names_the_connection_that_blocks(void **state)
+static void mysql_names_the_connection_that_blocks(void **)
 {
     static const char *const rows[][2] = {
         {"show processlist;", "!`show` is SQL*mysql -e \"show processlist\""},
@@ -172,7 +164,6 @@ static void mysql_names_the_connection_that_blocks(void **state)
         {"select * from sys.innodb_lock_waits;", "Empty set\nmysql> "},
         {"exit", "Bye"},
         {"grep -c ready /var/log/mysql/error.log", "1\n"}};
-    (void)state;
     ASSERT_DIALOGUE(
         "machine redis-1\nadd mysql db on redis-1\nadd table messages on db rows=10\n"
         "route hold \"begin; select count messages where value == 1 for update; sleep 90s; "
@@ -183,7 +174,7 @@ static void mysql_names_the_connection_that_blocks(void **state)
         rows);
 }
 
-static void advice_fits_the_programs_of_the_host(void **state)
+static void advice_fits_the_programs_of_the_host(void **)
 {
     static const char *const rows[][2] = {
         {"systemctl edit nginx", "!*nano /etc/nginx/nginx.conf; systemctl reload nginx"},
@@ -198,7 +189,6 @@ static void advice_fits_the_programs_of_the_host(void **state)
         {"ssh app-1 frob",
          "!bash: frob: command not found\nCommands on this host: jps, jstack, jcmd, systemctl*"},
         {"ssh db-1 systemctl reload mysql", "!*mysql -e 'SET GLOBAL NAME = VALUE'"}};
-    (void)state;
     ASSERT_DIALOGUE("machine redis-1\nmachine app-1\nmachine db-1\nadd mysql db on db-1\n"
                     "add server chat on app-1 stack=tomcat\n"
                     "add balancer lb on redis-1 to=chat program=nginx\n",

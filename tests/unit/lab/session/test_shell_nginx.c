@@ -65,9 +65,8 @@ static void nginx_admits(struct world *world, unsigned count, int64_t expected)
     run_more_ms(world, 5000);
 }
 
-static void the_upgrade_route_keeps_2000_quiet_users(void **unused)
+static void the_upgrade_route_keeps_2000_quiet_users(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     edit_type(world, BROWSER, "Can \"Upgrade\" only to \"WebSocket\".");
     nginx_admits(world, 5, 0);
@@ -93,9 +92,8 @@ static void the_upgrade_route_keeps_2000_quiet_users(void **unused)
     plain_close(world);
 }
 
-static void each_worker_limit_caps_the_users(void **unused)
+static void each_worker_limit_caps_the_users(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world, ADD_TO_LOCATION(UPGRADE CONNECTION));
     nginx_admits(world, 2000, 383);
@@ -113,9 +111,8 @@ static void each_worker_limit_caps_the_users(void **unused)
     plain_close(world);
 }
 
-static void the_host_header_decides_for_browsers(void **unused)
+static void the_host_header_decides_for_browsers(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world,
                        ADD_TO_LOCATION(UPGRADE CONNECTION "\\nproxy_set_header Host $host;"));
@@ -145,9 +142,8 @@ static void the_host_header_decides_for_browsers(void **unused)
     plain_close(world);
 }
 
-static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **unused)
+static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     edit_type(world, "cp" SITE " /root/saved", "");
     edit_type(world, ADD_TO_LOCATION("proxy_read_timout 1h;"), "");
@@ -185,9 +181,8 @@ static void nginx_fails_of_ten(struct world *world, int64_t expected)
     plain_say(world, "remove ten");
 }
 
-static void a_wrong_address_loads_and_gives_502(void **unused)
+static void a_wrong_address_loads_and_gives_502(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world, "sed -i s/8080/8081/" SITE);
     edit_type(world, "curl -i http://a/x", "HTTP/1.1 502");
@@ -210,9 +205,8 @@ static void a_wrong_address_loads_and_gives_502(void **unused)
 }
 
 /* nginx never disables its only server, but it counts a repeated line as a second one. */
-static void a_repeated_server_is_a_second_peer(void **unused)
+static void a_repeated_server_is_a_second_peer(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world, "sed -i '1a server 10.0.0.2:8080;'" SITE);
     nginx_fails_of_ten(world, 0);
@@ -223,9 +217,8 @@ static void a_repeated_server_is_a_second_peer(void **unused)
     plain_close(world);
 }
 
-static void quit_waits_for_websockets_but_stop_does_not(void **unused)
+static void quit_waits_for_websockets_but_stop_does_not(void **)
 {
-    (void)unused;
     struct world *world = nginx_generated_world();
     nginx_users_arrive(world, "users", 5);
     edit_type(world, "nginx -s quit", "signal process started");
@@ -238,9 +231,8 @@ static void quit_waits_for_websockets_but_stop_does_not(void **unused)
     plain_close(world);
 }
 
-static void generated_files_keep_the_settings(void **unused)
+static void generated_files_keep_the_settings(void **)
 {
-    (void)unused;
     static const char *const settings[][2] = {{"keepalive", "yes"},
                                               {"to", "app-1,app-2"},
                                               {"weights", "3,1"},
@@ -276,9 +268,8 @@ static void generated_files_keep_the_settings(void **unused)
     plain_close(world);
 }
 
-static void the_app_receives_the_path_that_nginx_sends(void **unused)
+static void the_app_receives_the_path_that_nginx_sends(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world, ADD_TO_LOCATION(UPGRADE "\\n" CONNECTION));
     nginx_admits(world, 5, 5);
@@ -295,9 +286,8 @@ static void the_app_receives_the_path_that_nginx_sends(void **unused)
     plain_close(world);
 }
 
-static void a_loopback_address_fails_a_reload_and_refuses_users(void **unused)
+static void a_loopback_address_fails_a_reload_and_refuses_users(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     nginx_reload_after(world, ADD_TO_LOCATION(UPGRADE "\\n" CONNECTION));
     nginx_reload_after(world, "sed -i 's/listen 80/listen 127.0.0.1:80/'" SITE);
@@ -313,9 +303,8 @@ static void a_loopback_address_fails_a_reload_and_refuses_users(void **unused)
     plain_close(world);
 }
 
-static void sites_are_enabled_by_links(void **unused)
+static void sites_are_enabled_by_links(void **)
 {
-    (void)unused;
     struct world *world = nginx_declared_world();
     edit_type(world, "ls -l /etc/nginx/sites-enabled", "-> /etc/nginx/sites-available/default");
     edit_type(world, "cp" SITE " /etc/nginx/sites-available/chat", "");

@@ -9,9 +9,8 @@ static void assert_busiest(const struct sampled_world *run, const char *owner,
     assert_in_range(run->status.values[STATUS_CAPACITY], min, max);
 }
 
-static void a_power_cut_loses_every_acknowledged_write(void **state)
+static void a_power_cut_loses_every_acknowledged_write(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, REDIS_ORDERS);
     const int64_t *values = sampled_run_until(&run, 3300);
@@ -36,9 +35,8 @@ static void a_power_cut_loses_every_acknowledged_write(void **state)
     sampled_close(&run);
 }
 
-static void throughput_never_exceeds_the_offered_load_when_healthy(void **state)
+static void throughput_never_exceeds_the_offered_load_when_healthy(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, REDIS_ORDERS);
     for (uint64_t ms = 100; ms <= 5000; ms += 100) {
@@ -48,9 +46,8 @@ static void throughput_never_exceeds_the_offered_load_when_healthy(void **state)
     sampled_close(&run);
 }
 
-static void a_closed_loop_offers_exactly_its_throughput(void **state)
+static void a_closed_loop_offers_exactly_its_throughput(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, "add server web on b; add client users on a to=web op=http rate=max "
                                "think=1s connections=200");
@@ -62,9 +59,8 @@ static void a_closed_loop_offers_exactly_its_throughput(void **state)
     sampled_close(&run);
 }
 
-static void a_backlog_between_two_samples_is_not_offered_load(void **state)
+static void a_backlog_between_two_samples_is_not_offered_load(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run,
                          "add server web on b; add client users on a to=web op=http rate=500/s "
@@ -78,9 +74,8 @@ static void a_backlog_between_two_samples_is_not_offered_load(void **state)
     sampled_close(&run);
 }
 
-static void failed_requests_are_not_lost_and_retries_are_not_offered(void **state)
+static void failed_requests_are_not_lost_and_retries_are_not_offered(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run,
                          "add server web on b; add client users on a to=web op=http rate=100/s "
@@ -98,9 +93,8 @@ static void failed_requests_are_not_lost_and_retries_are_not_offered(void **stat
 }
 
 /* The slow client has 0.5% of the requests at first, and then 5%. */
-static void the_p99_covers_the_requests_of_all_clients(void **state)
+static void the_p99_covers_the_requests_of_all_clients(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(
         &run, "add server fast on b; add server slow on c external=300ms;"
@@ -112,9 +106,8 @@ static void the_p99_covers_the_requests_of_all_clients(void **state)
     sampled_close(&run);
 }
 
-static void a_single_request_goes_from_waiting_to_completed_to_idle(void **state)
+static void a_single_request_goes_from_waiting_to_completed_to_idle(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(
         &run,
@@ -127,9 +120,8 @@ static void a_single_request_goes_from_waiting_to_completed_to_idle(void **state
     sampled_close(&run);
 }
 
-static void a_blocked_pool_is_reported_instead_of_its_waiting_threads(void **state)
+static void a_blocked_pool_is_reported_instead_of_its_waiting_threads(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, SHOP "rate=100/s arrival=constant");
     sampled_run_until(&run, 2000);
@@ -150,9 +142,8 @@ static void a_blocked_pool_is_reported_instead_of_its_waiting_threads(void **sta
 }
 
 /* Each world is loaded to a known share of one resource. */
-static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
+static void capacity_is_the_utilization_of_the_busiest_resource(void **)
 {
-    (void)state;
     static const struct {
         const char *commands, *owner;
         enum resource_type type;
@@ -193,7 +184,7 @@ static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
 }
 
 /* Each load keeps about half of the resource busy, but an instant count would range widely. */
-static void the_utilization_of_a_pool_is_a_mean(void **state)
+static void the_utilization_of_a_pool_is_a_mean(void **)
 {
     static const struct {
         const char *commands;
@@ -210,7 +201,6 @@ static void the_utilization_of_a_pool_is_a_mean(void **state)
         {"add store cache on c; add server web on b calls=cache calls_connections=1; "
          "add client users on a to=web op=http rate=450/s connections=100",
          RESOURCE_POOL, "Redis pool"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sampled_world run = {0};
         sampled_run_commands(&run, rows[i].commands);
@@ -227,9 +217,8 @@ static void the_utilization_of_a_pool_is_a_mean(void **state)
     }
 }
 
-static void lost_writes_are_not_added_to_missed_deliveries(void **state)
+static void lost_writes_are_not_added_to_missed_deliveries(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, REDIS_ORDERS
                          "; add server chat on c websocket=yes bus=cache;"
@@ -246,9 +235,8 @@ static void lost_writes_are_not_added_to_missed_deliveries(void **state)
 }
 
 /* Little's law: 200 requests/s that hold a connection for a little over 10 ms. */
-static void the_mean_of_a_pool_is_rate_times_hold_time(void **state)
+static void the_mean_of_a_pool_is_rate_times_hold_time(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     sampled_run_commands(&run, SHOP "rate=200/s");
     sampled_run_until(&run, 12000);
@@ -264,9 +252,8 @@ static bool is_named(void *user, const char *metric)
     return strcmp(user, metric) == 0;
 }
 
-static void a_hidden_metric_hides_only_the_field_that_reveals_it(void **state)
+static void a_hidden_metric_hides_only_the_field_that_reveals_it(void **)
 {
-    (void)state;
     static char metrics[STATUS_FIELDS][32] = {"users.acked_lost", "users.timed_out",
                                               "users.latency_max", "users.throughput",
                                               "shop.pool_active"};
@@ -281,9 +268,8 @@ static void a_hidden_metric_hides_only_the_field_that_reveals_it(void **state)
     sampled_close(&run);
 }
 
-static void the_history_is_bounded_and_can_be_rewound(void **state)
+static void the_history_is_bounded_and_can_be_rewound(void **)
 {
-    (void)state;
     struct sampled_world run = {0};
     struct status_history copy = {0};
     sampled_run_commands(&run, "add store cache on b");

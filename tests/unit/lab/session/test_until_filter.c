@@ -30,9 +30,8 @@ static void expect_same_event(const char *condition)
     session_close(session);
 }
 
-static void every_bound_stops_at_the_first_event(void **unused)
+static void every_bound_stops_at_the_first_event(void **)
 {
-    (void)unused;
     expect_same_event("users.last_latency_p99 > 120ms");
     expect_same_event("users.last_latency_p50 >= 25ms");
     expect_same_event("users.last_latency_p99 <= 20ms");

@@ -18,9 +18,8 @@ static struct scheduled_event parse_event(const char *text)
     return event_of_command(&line.command, line.time_ns);
 }
 
-static void every_fault_and_recovery_is_named_on_the_timeline(void **state)
+static void every_fault_and_recovery_is_named_on_the_timeline(void **)
 {
-    (void)state;
     for (const struct verb *verb = verbs; verb->name; verb++) {
         if (verb->undone_by)
             assert_non_null(verb_find(verb->undone_by));
@@ -45,9 +44,8 @@ static void every_fault_and_recovery_is_named_on_the_timeline(void **state)
     }
 }
 
-static void every_row_of_the_faults_menu_is_a_verb(void **state)
+static void every_row_of_the_faults_menu_is_a_verb(void **)
 {
-    (void)state;
     for (const struct verb_words *labels = verb_words; labels->verb; labels++)
         if (labels->summary.in[LANGUAGE_EN]) {
             assert_non_null(verb_find(labels->verb));
@@ -56,7 +54,7 @@ static void every_row_of_the_faults_menu_is_a_verb(void **state)
         }
 }
 
-static void restart_is_a_fault_and_a_neutral_amount_is_a_recovery(void **state)
+static void restart_is_a_fault_and_a_neutral_amount_is_a_recovery(void **)
 {
     static const struct {
         const char *line;
@@ -70,7 +68,6 @@ static void restart_is_a_fault_and_a_neutral_amount_is_a_recovery(void **state)
                 {"bulk-write db-1 max", EVENT_FAULT},
                 {"ramp users", EVENT_CHANGE},
                 {"tell  b  REPLICAOF  NO  ONE", EVENT_RECOVERY}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct scheduled_event event = parse_event(rows[i].line);
         assert_int_equal(event_kind(&event), rows[i].kind);
@@ -78,13 +75,12 @@ static void restart_is_a_fault_and_a_neutral_amount_is_a_recovery(void **state)
     assert_true(verb_has_flags("restart", VERB_STARTS));
 }
 
-static void a_script_yields_variants_times_and_comments(void **state)
+static void a_script_yields_variants_times_and_comments(void **)
 {
     struct script_cursor cursor = {.rest = "# title\nroute buy\n  sleep 1ms\n\n"
                                            "aof:\tat  20s  tell cache SET k \"#1\" # why\r\n"
                                            "world \"open\nevery 1s rdb: kill cache"};
     struct script_line line;
-    (void)state;
     assert_true(script_next_line(&cursor, &line));
     assert_int_equal(line.whole.count, 0);
     assert_int_equal(line.comment, 0);
@@ -105,18 +101,16 @@ static void a_script_yields_variants_times_and_comments(void **state)
     assert_false(script_parse_line(&line, "at"));
 }
 
-static void comments_and_names_are_not_commands(void **state)
+static void comments_and_names_are_not_commands(void **)
 {
-    (void)state;
     assert_false(script_runs("# report ledger\nworld \"report ledger\"\n", "report", "ledger"));
     assert_false(script_runs("machine rewind\n", "rewind", NULL));
     assert_false(script_runs("report variants\n", "report", "ledger"));
     assert_true(script_runs("run 1s\na:  at 5s  report   ledger", "report", "ledger"));
 }
 
-static void alert_rules_are_recognized_with_any_spacing(void **state)
+static void alert_rules_are_recognized_with_any_spacing(void **)
 {
-    (void)state;
     struct promql_rule rule =
         promql_classify("rate(users.failed[60s])/rate( users.sent[1m] )>0.05");
     assert_int_equal(rule.form, RULE_ERROR_RATE_ABOVE);

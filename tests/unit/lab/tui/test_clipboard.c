@@ -16,25 +16,22 @@
 #include "lab/tui/term/clipboard.h"
 #include "lab/tui/term/host.h"
 
-static void the_command_receives_the_text_unchanged(void **state)
+static void the_command_receives_the_text_unchanged(void **)
 {
-    (void)state;
     const char *command = "test \"$(cat)\" = '예측: $HOME 95%'";
     assert_true(clipboard_copy_with(command, "예측: $HOME 95%"));
     assert_false(clipboard_copy_with(command, "예측"));
 }
 
-static void a_command_that_does_not_read_is_a_failure(void **state)
+static void a_command_that_does_not_read_is_a_failure(void **)
 {
-    (void)state;
     static char larger_than_a_pipe[2 << 20];
     memset(larger_than_a_pipe, 'x', sizeof larger_than_a_pipe - 1);
     assert_false(clipboard_copy_with("true", larger_than_a_pipe));
 }
 
-static void a_copy_inside_tmux_goes_to_its_buffer(void **state)
+static void a_copy_inside_tmux_goes_to_its_buffer(void **)
 {
-    (void)state;
     char folder[] = "/tmp/outage-test-XXXXXX", received[64] = "";
     assert_true(mkdtemp(folder) && chdir(folder) == 0);
     FILE *file = fopen("tmux", "w");

@@ -13,13 +13,12 @@ static struct canvas canvas;
 static struct ui_comparison_row rows[3];
 static struct ui_comparison table;
 
-static int make_table(void **state)
+static int make_table(void **)
 {
     static const struct ui_comparison_row samples[] = {
         {"", "Do nothing", .figures = {"1,500", "$48"}, "× not fixed", "×", .amount = 1500},
         {"", "Boot the host", .figures = {"750", "$48"}, "✓ back in 30 s", "✓", .amount = 750},
         {"", "서버 추가", .figures = {"1", "$72"}, "✓ back in 1 s", "✓", .amount = 1}};
-    (void)state;
     for (int i = 0; i < 3; i++) {
         rows[i] = samples[i];
         rows[i].bar_style = STYLE_BAD;
@@ -36,9 +35,8 @@ static int make_table(void **state)
     return 0;
 }
 
-static int release_canvas(void **state)
+static int release_canvas(void **)
 {
-    (void)state;
     canvas_release(&canvas);
     return 0;
 }
@@ -59,9 +57,8 @@ static const char *get_row(int row)
     return text;
 }
 
-static void bars_share_a_scale_and_columns_stay_as_figures_change(void **state)
+static void bars_share_a_scale_and_columns_stay_as_figures_change(void **)
 {
-    (void)state;
     draw_table(4, 61, false);
     assert_string_equal(get_row(0), " Fix              Failed requests       Cost          Result");
     assert_string_equal(get_row(1), " ○ Do nothing       1,500  ━━━━━━━━━━    $48     × not fixed");
@@ -76,9 +73,8 @@ static void bars_share_a_scale_and_columns_stay_as_figures_change(void **state)
     assert_string_equal(get_row(1), " ○ Do nothing       1,500  ━━━──         $48     × not fixed");
 }
 
-static void a_narrow_table_keeps_its_labels_and_first_figures(void **state)
+static void a_narrow_table_keeps_its_labels_and_first_figures(void **)
 {
-    (void)state;
     draw_table(4, 44, false);
     assert_string_equal(get_row(2), " ● Boot the host      750  ━━━       $48  ✓");
     draw_table(4, 36, false);
@@ -87,9 +83,8 @@ static void a_narrow_table_keeps_its_labels_and_first_figures(void **state)
     assert_string_equal(get_row(2), " ● Boot the host      750  ✓");
 }
 
-static void a_row_without_figures_says_why(void **state)
+static void a_row_without_figures_says_why(void **)
 {
-    (void)state;
     rows[0] = (struct ui_comparison_row){.label = "Do nothing", .note = "WAIT is not simulated"};
     draw_table(4, 61, false);
     assert_string_equal(get_row(1), " ○ Do nothing     WAIT is not simulated");
@@ -97,9 +92,8 @@ static void a_row_without_figures_says_why(void **state)
     assert_string_equal(get_row(2), "   WAIT is not simulated");
 }
 
-static void a_short_table_scrolls_to_its_selection_if_it_has_one(void **state)
+static void a_short_table_scrolls_to_its_selection_if_it_has_one(void **)
 {
-    (void)state;
     table.selected = 2;
     draw_table(3, 61, false);
     assert_non_null(strstr(get_row(0), "Fix ↑1"));
@@ -113,9 +107,8 @@ static void a_short_table_scrolls_to_its_selection_if_it_has_one(void **state)
     assert_non_null(strstr(get_row(2), "○ Boot the host"));
 }
 
-static void a_numbered_selection_is_visible_without_colors(void **state)
+static void a_numbered_selection_is_visible_without_colors(void **)
 {
-    (void)state;
     rows[1].mark[0] = '1';
     draw_table(4, 61, false);
     canvas_clear(&canvas);
@@ -139,9 +132,8 @@ static void assert_whole_and_clickable(int height, int width)
     assert_int_equal(selected_rows, 1);
 }
 
-static void nothing_is_cut_or_overflows_at_any_size(void **state)
+static void nothing_is_cut_or_overflows_at_any_size(void **)
 {
-    (void)state;
     for (int width = 20; width < 130; width++)
         for (int height = 2; height < 12; height++) {
             draw_table(height, width, width < 60);

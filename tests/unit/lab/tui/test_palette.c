@@ -51,9 +51,8 @@ static void assert_readable(enum style style, enum style background)
     }
 }
 
-static void all_text_has_enough_contrast(void **state)
+static void all_text_has_enough_contrast(void **)
 {
-    (void)state;
     assert_in_range(contrast((struct pen){.foreground = 16, .background = 231}) + 0.5, 21, 21);
     for (enum style background = STYLE_BASE; background <= STYLE_SURFACE; background++)
         for (enum style style = STYLE_TEXT; style <= STYLE_CODE; style++)
@@ -63,18 +62,16 @@ static void all_text_has_enough_contrast(void **state)
     assert_readable(STYLE_STRONG, STYLE_LINE);
 }
 
-static void muted_hangul_is_stronger_than_muted_latin(void **state)
+static void muted_hangul_is_stronger_than_muted_latin(void **)
 {
-    (void)state;
     const struct cell hangul = {"가", 2, STYLE_MUTED, .background = STYLE_BASE};
     for (enum theme theme = THEME_DARK; theme <= THEME_LIGHT; theme++)
         assert_true(contrast(palette_pen((struct palette){theme, 256}, &hangul)) >
                     contrast(pen_for(theme, 256, STYLE_MUTED, STYLE_BASE)));
 }
 
-static void few_colors_keep_the_background_and_reverse_a_fill(void **state)
+static void few_colors_keep_the_background_and_reverse_a_fill(void **)
 {
-    (void)state;
     for (int colors = 0; colors <= 16; colors += 8)
         for (enum theme theme = THEME_DARK; theme <= THEME_LIGHT; theme++) {
             for (enum style style = STYLE_TEXT; style < STYLE_COUNT; style++) {
@@ -89,9 +86,8 @@ static void few_colors_keep_the_background_and_reverse_a_fill(void **state)
     assert_int_equal(pen_for(THEME_LIGHT, 16, STYLE_MUTED, STYLE_BASE).foreground, 8);
 }
 
-static void without_colors_the_states_still_differ(void **state)
+static void without_colors_the_states_still_differ(void **)
 {
-    (void)state;
     const struct cell waiting = {"●", 1, STYLE_WARN, .background = STYLE_BASE};
     assert_true(pen_for(THEME_DARK, 0, STYLE_BAD, STYLE_BASE).bold);
     assert_false(pen_for(THEME_DARK, 0, STYLE_FLOW, STYLE_BASE).bold);
@@ -99,9 +95,8 @@ static void without_colors_the_states_still_differ(void **state)
     assert_string_equal(palette_glyph((struct palette){THEME_DARK, 256}, &waiting), "●");
 }
 
-static void the_terminal_suggests_a_theme(void **state)
+static void the_terminal_suggests_a_theme(void **)
 {
-    (void)state;
     static const char *const malformed[] = {NULL,   "", "rgb", "rgb:", "rgb:ff/ff", "rgb:fffff/0/0",
                                             "white"};
     assert_int_equal(theme_of_color("rgb:ffff/ffff/ffff\033\\"), THEME_LIGHT);

@@ -34,9 +34,8 @@ static void assert_line(struct stdin_reader *reader, const char *expected)
     assert_string_equal(reader->line, expected);
 }
 
-static void long_lines_are_split_or_skipped(void **state)
+static void long_lines_are_split_or_skipped(void **)
 {
-    (void)state;
     char line[4];
     struct stdin_reader reader = {.line = line, .size = sizeof line};
     close(open_input("abcde\nf"));
@@ -53,9 +52,8 @@ static void long_lines_are_split_or_skipped(void **state)
     assert_int_equal(stdin_read_line(&reader), STDIN_END);
 }
 
-static void a_partial_line_survives_other_events(void **state)
+static void a_partial_line_survives_other_events(void **)
 {
-    (void)state;
     char line[16], byte;
     struct stdin_reader reader = {.line = line, .size = sizeof line};
     int input = open_input("ho"), watched[2];

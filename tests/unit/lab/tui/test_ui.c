@@ -19,9 +19,8 @@ static void reset_canvas(int rows, int columns)
     assert_true(canvas_init(&canvas, rows, columns));
 }
 
-static int release(void **state)
+static int release(void **)
 {
-    (void)state;
     canvas_release(&canvas);
     return 0;
 }
@@ -46,9 +45,8 @@ static int count_glyph(const char *glyph)
     return count;
 }
 
-static void styles_nest_and_last_across_lines(void **state)
+static void styles_nest_and_last_across_lines(void **)
 {
-    (void)state;
     const char *text = "a " UI_BAD("bb " UI_STRONG("cc") " dd") " e";
     reset_canvas(2, 7);
     assert_int_equal(ui_width(text), 12);
@@ -65,12 +63,11 @@ static const char *url_at(int row, int column)
     return canvas_get_url(&canvas, canvas_spot_at(&canvas, row, column));
 }
 
-static void a_wrapped_link_keeps_its_url_on_another_canvas(void **state)
+static void a_wrapped_link_keeps_its_url_on_another_canvas(void **)
 {
     static const char url[] = "https://example.org/a/long/path";
     const struct rect area = {1, 2, 3, 20};
     struct canvas part;
-    (void)state;
     reset_canvas(4, 30);
     canvas_link(&canvas, 0, 0, 4, "http://example.com/");
     assert_true(ui_part_begin(&part, &canvas, area));
@@ -85,11 +82,10 @@ static void a_wrapped_link_keeps_its_url_on_another_canvas(void **state)
     assert_null(url_at(3, 13));
 }
 
-static void only_web_addresses_become_links(void **state)
+static void only_web_addresses_become_links(void **)
 {
     static const char *const others[] = {"javascript:alert(1)", "file:///etc/passwd", "#1",
                                          "outage '#1'", ""};
-    (void)state;
     reset_canvas(1, 30);
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         ui_paragraph_with_link(&canvas, ui_whole(&canvas), STYLE_TEXT, others[i], others[i]);
@@ -97,17 +93,15 @@ static void only_web_addresses_become_links(void **state)
     }
 }
 
-static void an_ellipsis_never_splits_a_number(void **state)
+static void an_ellipsis_never_splits_a_number(void **)
 {
-    (void)state;
     reset_canvas(1, 10);
     ui_text_ellipsis(&canvas, 0, 0, 0, STYLE_TEXT, "lost 42,274 orders");
     assert_string_equal(row_text(0), "lost ..");
 }
 
-static void a_pool_has_one_dot_for_each_connection(void **state)
+static void a_pool_has_one_dot_for_each_connection(void **)
 {
-    (void)state;
     reset_canvas(3, 30);
     const struct ui_dots pool = {{{3, STYLE_FLOW}, {2, STYLE_BAD}}, .capacity = 10};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &pool), 1);
@@ -116,9 +110,8 @@ static void a_pool_has_one_dot_for_each_connection(void **state)
     assert_int_equal(count_glyph("·"), 5);
 }
 
-static void a_full_pool_has_no_free_dot(void **state)
+static void a_full_pool_has_no_free_dot(void **)
 {
-    (void)state;
     reset_canvas(5, 15);
     const struct ui_dots pool = {{{100, STYLE_FLOW}}, .capacity = 100, .is_limit = true};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &pool), 5);
@@ -126,9 +119,8 @@ static void a_full_pool_has_no_free_dot(void **state)
     assert_int_equal(count_glyph("·"), 0);
 }
 
-static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **state)
+static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **)
 {
-    (void)state;
     reset_canvas(5, 39);
     const struct ui_dots orders = {{{49999, STYLE_FLOW}, {1, STYLE_BAD}}, .capacity = 50000};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &orders), 500);
@@ -137,9 +129,8 @@ static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **state)
 }
 
 /* Ten dots would show 42,274 orders as "eight" of something. */
-static void a_single_row_of_dots_becomes_a_bar(void **state)
+static void a_single_row_of_dots_becomes_a_bar(void **)
 {
-    (void)state;
     reset_canvas(1, 20);
     const struct ui_dots orders = {{{42274, STYLE_BAD}}, .capacity = 50000};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &orders), 0);
@@ -148,9 +139,8 @@ static void a_single_row_of_dots_becomes_a_bar(void **state)
     assert_int_not_equal(cell(0, 17)->style, STYLE_BAD);
 }
 
-static void a_hidden_meter_reveals_nothing(void **state)
+static void a_hidden_meter_reveals_nothing(void **)
 {
-    (void)state;
     reset_canvas(1, 20);
     ui_meter(&canvas, 0, 0, 20, &(struct ui_meter){"CPU", "99%", 99, 100, .hidden = true});
     assert_null(strstr(row_text(0), "99"));
@@ -161,9 +151,8 @@ static void a_hidden_meter_reveals_nothing(void **state)
     assert_int_equal(cell(0, 4)->style, STYLE_RAISED);
 }
 
-static void a_button_is_clickable_and_gets_brackets_without_greys(void **state)
+static void a_button_is_clickable_and_gets_brackets_without_greys(void **)
 {
-    (void)state;
     reset_canvas(1, 80);
     canvas.flat = true;
     int end = ui_button(&canvas, 0, 0, &(struct ui_button){.key = "v", .label = "Replay"});
@@ -173,9 +162,8 @@ static void a_button_is_clickable_and_gets_brackets_without_greys(void **state)
     assert_int_equal(canvas_spot_at(&canvas, 0, end - 1).kind, SPOT_NONE);
 }
 
-static void a_guess_is_drawn_at_its_value_or_at_the_end(void **state)
+static void a_guess_is_drawn_at_its_value_or_at_the_end(void **)
 {
-    (void)state;
     const struct ui_marker guesses[] = {{.at = 20000, .label = "A"}, {.at = 900000, .label = "B"}};
     reset_canvas(3, 61);
     ui_guess_bar(&canvas, 0, 0, 61,
@@ -188,9 +176,8 @@ static void a_guess_is_drawn_at_its_value_or_at_the_end(void **state)
     assert_string_equal(cell(2, 60)->bytes, "s"); /* The last label ends where the bar does. */
 }
 
-static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **state)
+static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **)
 {
-    (void)state;
     const int64_t values[] = {250, 250};
     reset_canvas(4, 24);
     struct rect plot = ui_chart(&canvas, ui_whole(&canvas),
@@ -296,9 +283,8 @@ static void assert_within_area(struct rect area, size_t widget)
         }
 }
 
-static void widgets_stay_in_bounds_and_truncate_nothing_at_any_size(void **state)
+static void widgets_stay_in_bounds_and_truncate_nothing_at_any_size(void **)
 {
-    (void)state;
     static void (*const widgets[])(struct rect) = {draw_chain, draw_chart, draw_guess_bar,
                                                    draw_field, draw_paragraph};
     for (int round = 0; round < 400; round++)
@@ -313,10 +299,9 @@ static void widgets_stay_in_bounds_and_truncate_nothing_at_any_size(void **state
         }
 }
 
-static void no_word_is_left_alone_on_the_last_line(void **state)
+static void no_word_is_left_alone_on_the_last_line(void **)
 {
     static const char text[] = "Keep the p99 latency under the goal";
-    (void)state;
     reset_canvas(3, 32);
     assert_int_equal(ui_paragraph(&canvas, ui_whole(&canvas), 0, STYLE_TEXT, text),
                      ui_paragraph_rows(32, text));

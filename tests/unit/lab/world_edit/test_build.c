@@ -9,10 +9,9 @@
 #include "lab/world_edit/edit_labels.h"
 #include "lab/world_edit/spring.h"
 
-static void each_addition_works_immediately(void **state)
+static void each_addition_works_immediately(void **)
 {
     static const char *const chosen[] = {"", "users", "web", "cache"};
-    (void)state;
     for (unsigned addition = 0; addition < ADDITION_COUNT; addition++)
         for (unsigned selection = 0; selection < sizeof chosen / sizeof *chosen; selection++) {
             struct session *session = open_built_session("");
@@ -37,9 +36,8 @@ static void each_addition_works_immediately(void **state)
         }
 }
 
-static void a_second_server_takes_its_share(void **state)
+static void a_second_server_takes_its_share(void **)
 {
-    (void)state;
     struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     type(session, "run 1s");
@@ -53,9 +51,8 @@ static void a_second_server_takes_its_share(void **state)
     session_close(session);
 }
 
-static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **state)
+static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **)
 {
-    (void)state;
     struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     add(session, ADD_CACHE, "web");
@@ -79,9 +76,8 @@ static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **
     session_close(session);
 }
 
-static void the_replica_replaces_a_removed_master(void **state)
+static void the_replica_replaces_a_removed_master(void **)
 {
-    (void)state;
     struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     add(session, ADD_CACHE, "web");
@@ -102,9 +98,8 @@ static void the_replica_replaces_a_removed_master(void **state)
 
 /* The old master is dead or has returned as a replica, and the commands that built the world
  * reflect neither. */
-static void either_redis_can_be_removed_after_a_failover(void **state)
+static void either_redis_can_be_removed_after_a_failover(void **)
 {
-    (void)state;
     for (unsigned scenario = 0; scenario < 4; scenario++) {
         struct session *session = open_built_session("");
         step_log[0] = 0;
@@ -208,20 +203,18 @@ static void play_random_keys(const char *script, uint64_t seed, unsigned key_cou
     session_close(session);
 }
 
-static void random_keys_leave_a_world_that_runs_and_can_be_saved(void **state)
+static void random_keys_leave_a_world_that_runs_and_can_be_saved(void **)
 {
     const char *seed_count_text = getenv("OUTAGE_SEEDS");
-    (void)state;
     for (uint64_t seed = 1; seed <= (seed_count_text ? strtoull(seed_count_text, NULL, 10) : 25);
          seed++)
         play_random_keys("", seed, 16);
 }
 
-static void random_keys_work_in_each_world_of_the_sandbox(void **state)
+static void random_keys_work_in_each_world_of_the_sandbox(void **)
 {
     uint32_t count;
     struct content *worlds = content_paths_list(SHELF_WORLDS, &count);
-    (void)state;
     assert_true(count > 10);
     for (uint32_t i = 0; i < count; i++) {
         size_t bytes;
@@ -234,9 +227,8 @@ static void random_keys_work_in_each_world_of_the_sandbox(void **state)
     content_paths_free(worlds, count);
 }
 
-static void the_file_keeps_the_changes_of_its_variant(void **state)
+static void the_file_keeps_the_changes_of_its_variant(void **)
 {
-    (void)state;
     struct session *session = open_built_session("machine m\nadd mysql db on m\n"
                                                  "variant small set db max_connections=10\n"
                                                  "variant other remove db && add postgres db on m\n"
@@ -248,9 +240,8 @@ static void the_file_keeps_the_changes_of_its_variant(void **state)
     session_close(session);
 }
 
-static void random_keys_work_in_a_world_with_routes(void **state)
+static void random_keys_work_in_a_world_with_routes(void **)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++)
         play_random_keys(
             "machine u\nmachine a\nmachine d\nadd postgres db on d\nadd table likes on db rows=1\n"
@@ -287,12 +278,11 @@ static void assert_edits_have_labels(const struct world *world, uint32_t id)
     }
 }
 
-static void each_value_has_a_label_and_can_be_set(void **state)
+static void each_value_has_a_label_and_can_be_set(void **)
 {
     struct session *session = open_built_session("");
     const struct world *world = world_of(session);
     bool seen[KIND_COUNT] = {false};
-    (void)state;
     add(session, ADD_CACHE, "");
     for (unsigned addition = 0; addition < ADDITION_COUNT; addition++) {
         if (addition == ADD_PUBSUB)
@@ -338,7 +328,7 @@ static void each_value_has_a_label_and_can_be_set(void **state)
     session_close(session);
 }
 
-static void the_file_keeps_what_was_typed_by_hand(void **state)
+static void the_file_keeps_what_was_typed_by_hand(void **)
 {
     static const char *const lines[] = {"machine a fsync=5ms",
                                         "machine b",
@@ -357,14 +347,13 @@ static void the_file_keeps_what_was_typed_by_hand(void **state)
                                         "remove z",
                                         "network latency=2ms"};
     struct session *session = open_built_session("");
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         type(session, lines[i]);
     assert_file_builds_the_same(session);
     session_close(session);
 }
 
-static void a_client_gets_the_operation_of_its_target(void **state)
+static void a_client_gets_the_operation_of_its_target(void **)
 {
     static const char *const expected[][2] = {{"web", "http"},   {"lb", "http"},
                                               {"cache", "set"},  {"tcp", "set"},
@@ -374,7 +363,6 @@ static void a_client_gets_the_operation_of_its_target(void **state)
                            "add store cache on m\nadd balancer tcp on m mode=tcp to=cache\n"
                            "add rabbitmq mq on m\nadd kafka k1 on m\n");
     const struct world *world = world_of(session);
-    (void)state;
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         char line[100];
         snprintf(line, sizeof line, "add client c on m to=%s", expected[i][0]);
@@ -385,11 +373,10 @@ static void a_client_gets_the_operation_of_its_target(void **state)
     session_close(session);
 }
 
-static void web_queue_worker_and_database_connect_in_any_order(void **state)
+static void web_queue_worker_and_database_connect_in_any_order(void **)
 {
     static const char *const orders[] = {"wqd", "wdq", "qwd", "qdw", "dwq",
                                          "dqw", "wdk", "kwd", "wdu"};
-    (void)state;
     for (size_t i = 0; i < sizeof orders / sizeof *orders; i++) {
         struct session *session = open_built_session("");
         step_log[0] = plan.chosen[0] = 0;
@@ -431,9 +418,8 @@ static struct session *save_and_reopen(struct session *session)
     return reloaded;
 }
 
-static void a_server_replaces_only_the_client_that_the_editor_generated(void **state)
+static void a_server_replaces_only_the_client_that_the_editor_generated(void **)
 {
-    (void)state;
     for (int saved = 0; saved < 2; saved++) {
         struct session *handwritten =
             open_built_session("machine redis-1\nmachine shop-1\nadd store cache on redis-1\n"
@@ -456,10 +442,9 @@ static void a_server_replaces_only_the_client_that_the_editor_generated(void **s
     }
 }
 
-static void a_generated_client_stays_once_the_user_has_adopted_it(void **state)
+static void a_generated_client_stays_once_the_user_has_adopted_it(void **)
 {
     static const char *const changes[] = {"set orders rate=50/s", "set orders placeholder=no"};
-    (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         struct session *session = open_built_session("");
         add(session, ADD_CACHE, "");
@@ -471,9 +456,8 @@ static void a_generated_client_stays_once_the_user_has_adopted_it(void **state)
     }
 }
 
-static void the_file_keeps_the_settings_of_admin_commands(void **state)
+static void the_file_keeps_the_settings_of_admin_commands(void **)
 {
-    (void)state;
     struct session *session = open_built_session(
         "machine a\nmachine b\nadd store x on a maxmemory=1gb\nadd store y on b replicaof=x\n"
         "add sentinel s on b watch=x\nadd mysql my on a\nadd postgres pg on b\n"
@@ -502,9 +486,8 @@ static void the_file_keeps_the_settings_of_admin_commands(void **state)
     session_close(session);
 }
 
-static void a_plan_records_its_changes(void **state)
+static void a_plan_records_its_changes(void **)
 {
-    (void)state;
     plan_begin(&plan, NULL);
     plan_line(&plan, "alert a \"machine remove x\" # cores=2");
     assert_false(plan.changes_hosts);

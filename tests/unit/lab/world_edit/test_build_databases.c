@@ -11,11 +11,10 @@ static void assert_setting(struct session *session, const char *component, const
     assert_string_equal(actual, value);
 }
 
-static void a_cache_a_pooler_and_a_replica_can_be_added_and_removed(void **state)
+static void a_cache_a_pooler_and_a_replica_can_be_added_and_removed(void **)
 {
     static const char *const order[] = {"bouncer", "cache", "db-2", "db"};
     struct session *session = open_built_session("");
-    (void)state;
     step_log[0] = 0;
     add(session, ADD_WEB, "");
     add(session, ADD_POSTGRES, "web");
@@ -39,9 +38,8 @@ static void a_cache_a_pooler_and_a_replica_can_be_added_and_removed(void **state
     session_close(session);
 }
 
-static void an_endpoint_goes_between_the_pooler_and_the_database(void **state)
+static void an_endpoint_goes_between_the_pooler_and_the_database(void **)
 {
-    (void)state;
     for (unsigned endpoint_first = 0; endpoint_first < 2; endpoint_first++) {
         struct session *session = open_built_session("");
         step_log[0] = 0;
@@ -63,9 +61,8 @@ static void an_endpoint_goes_between_the_pooler_and_the_database(void **state)
     }
 }
 
-static void a_replica_replaces_a_removed_database(void **state)
+static void a_replica_replaces_a_removed_database(void **)
 {
-    (void)state;
     for (enum addition_id database = ADD_MYSQL; database <= ADD_POSTGRES; database++) {
         struct session *session = open_built_session("");
         step_log[0] = 0;
@@ -123,10 +120,9 @@ static void assert_cache_helps(struct session *session)
     assert_int_equal(figure(session, "world.lost"), lost_before);
 }
 
-static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void **state)
+static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void **)
 {
     static const char *const orders[] = {"WCD", "WDC", "CWD", "CDW", "DWC", "DCW"};
-    (void)state;
     for (enum addition_id database = ADD_MYSQL; database <= ADD_POSTGRES; database++) {
         char *first = NULL;
         for (unsigned i = 0; i < 6; i++) {
@@ -152,10 +148,9 @@ static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void *
     }
 }
 
-static void a_replica_and_its_host_have_matching_names(void **state)
+static void a_replica_and_its_host_have_matching_names(void **)
 {
     struct session *session = open_built_session("machine db-1\nadd mysql db on db-1\n");
-    (void)state;
     add(session, ADD_REPLICA, "db");
     assert_non_null(strstr(plan.lines, "add mysql db-2 on db-2-host replicaof=db"));
     session_close(session);

@@ -13,9 +13,8 @@ static void assert_value(struct session *session, const char *name, const char *
         fail_msg("%s has %s=%s instead of %s after:\n%s", name, key, actual, value, step_log);
 }
 
-static void fail_on_warning(void *user, const struct warning *warning)
+static void fail_on_warning(void *, const struct warning *warning)
 {
-    (void)user;
     fail_msg("%s after:\n%s", warning->text, step_log);
 }
 
@@ -58,10 +57,9 @@ static void mitigate(struct session *session, const char *id, const char *chosen
     execute_plan(session);
 }
 
-static void the_order_does_not_matter(void **state)
+static void the_order_does_not_matter(void **)
 {
     static const enum addition_id parts[] = {ADD_WEB, ADD_CACHE, ADD_MYSQL};
-    (void)state;
     for (unsigned order = 0; order < 6; order++) {
         struct session *session = open_empty_sandbox();
         for (unsigned i = 0; i < 3; i++)
@@ -84,10 +82,9 @@ static void the_order_does_not_matter(void **state)
     }
 }
 
-static void the_users_own_settings_are_kept(void **state)
+static void the_users_own_settings_are_kept(void **)
 {
     struct session *session = open_empty_sandbox();
-    (void)state;
     add(session, ADD_WEB, "");
     type(session, "set web spring.data.redis.client-type=jedis open-in-view=no");
     for (unsigned round = 0; round < 2; round++) {
@@ -101,19 +98,17 @@ static void the_users_own_settings_are_kept(void **state)
     session_close(session);
 }
 
-static void a_second_server_copies_the_settings_of_the_first(void **state)
+static void a_second_server_copies_the_settings_of_the_first(void **)
 {
     struct session *session = open_built_session(
         "machine a\nadd store r on a\nadd server web on a calls=r\nadd client c on a to=web\n");
-    (void)state;
     add(session, ADD_SECOND_SERVER, "web");
     assert_value(session, "web-2", "redis_client", "pool");
     session_close(session);
 }
 
-static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **state)
+static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **)
 {
-    (void)state;
     for (unsigned scenario = 0; scenario < 4; scenario++) {
         struct session *session = open_empty_sandbox();
         add(session, scenario == 1 ? ADD_MYSQL : ADD_WEB, "");
@@ -130,10 +125,9 @@ static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **state)
     }
 }
 
-static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **state)
+static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **)
 {
     struct session *session = open_empty_sandbox();
-    (void)state;
     add(session, ADD_CHAT, "");
     assert_no_warning(session);
     type(session, "run 1s");
@@ -142,10 +136,9 @@ static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **state)
     session_close(session);
 }
 
-static void a_second_tier_takes_the_settings_with_the_calls(void **state)
+static void a_second_tier_takes_the_settings_with_the_calls(void **)
 {
     struct session *session = open_empty_sandbox();
-    (void)state;
     add(session, ADD_WEB, "");
     add(session, ADD_MYSQL, "web");
     add(session, ADD_CACHE, "web");
@@ -160,10 +153,9 @@ static void a_second_tier_takes_the_settings_with_the_calls(void **state)
     session_close(session);
 }
 
-static void a_breaker_opens_when_the_second_tier_hangs(void **state)
+static void a_breaker_opens_when_the_second_tier_hangs(void **)
 {
     struct session *session = open_empty_sandbox();
-    (void)state;
     add(session, ADD_WEB, "");
     add(session, ADD_WEB, "web");
     mitigate(session, "circuit-breaker", "web");
@@ -175,22 +167,20 @@ static void a_breaker_opens_when_the_second_tier_hangs(void **state)
     session_close(session);
 }
 
-static void the_redis_timeout_of_sessions_leaves_queries_alone(void **state)
+static void the_redis_timeout_of_sessions_leaves_queries_alone(void **)
 {
     struct session *session =
         open_built_session("machine a\nadd store cache on a\nadd mysql db on a\n"
                            "add server web on a stack=tomcat calls=db sessions=cache\n"
                            "add client c on a to=web rate=20/s\n");
-    (void)state;
     mitigate(session, "redis-timeout", "cache");
     assert_value(session, "web", "redis_timeout", "200ms");
     assert_value(session, "web", "calls_timeout", "default");
     session_close(session);
 }
 
-static void a_worker_is_a_spring_listener(void **state)
+static void a_worker_is_a_spring_listener(void **)
 {
-    (void)state;
     for (unsigned is_kafka = 0; is_kafka < 2; is_kafka++) {
         struct session *session = open_empty_sandbox();
         add(session, ADD_WEB, "");
@@ -208,9 +198,8 @@ static void a_worker_is_a_spring_listener(void **state)
     }
 }
 
-static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
+static void lettuce_misses_a_failover_until_it_is_mitigated(void **)
 {
-    (void)state;
     for (unsigned is_fixed = 0; is_fixed < 2; is_fixed++) {
         struct session *session = open_empty_sandbox();
         add(session, ADD_WEB, "");
@@ -232,10 +221,9 @@ static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
     }
 }
 
-static void set_accepts_spring_property_names(void **state)
+static void set_accepts_spring_property_names(void **)
 {
     struct session *session = open_empty_sandbox();
-    (void)state;
     add(session, ADD_WEB, "");
     add(session, ADD_KAFKA, "web");
     type(session, "set web spring.data.redis.lettuce.read-from=upstream "

@@ -12,17 +12,15 @@
 #include "lab/session/link.h"
 #include "lab/world_edit/save_world.h"
 
-static void a_shared_run_gets_an_ordinary_name(void **state)
+static void a_shared_run_gets_an_ordinary_name(void **)
 {
-    (void)state;
     char name[SAVE_WORLD_NAME_BYTES];
     save_world_suggest_name(name, LINK_FILE, "");
     assert_string_equal(name, "my-world");
 }
 
-static void a_failed_autosave_says_why_its_folder_is_missing(void **state)
+static void a_failed_autosave_says_why_its_folder_is_missing(void **)
 {
-    (void)state;
     char path[CONTENT_PATH_BYTES], reason[512] = "";
     assert_false(save_world_write("shop", "", "", true, path, &TEXT(reason), LANGUAGE_EN));
     assert_non_null(strstr(reason, strerror(ENOTDIR) + 1));

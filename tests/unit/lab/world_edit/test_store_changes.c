@@ -17,7 +17,7 @@
 #define SENTINEL(n, host)                                                                          \
     "add sentinel s" #n " on " #host " watch=r quorum=2 down-after-milliseconds=5000\n"
 #define SENTINELS(third) SENTINEL(1, data) SENTINEL(2, other) SENTINEL(3, third)
-#define NODE(n, host)    "add store n" #n " on " #host " cluster-enabled=yes cluster-node-timeout=5s\n"
+#define NODE(n, host) "add store n" #n " on " #host " cluster-enabled=yes cluster-node-timeout=5s\n"
 #define ORDER_ROUTE                                                                                \
     "add mysql db on other\nadd table orders on db\n"                                              \
     "route order \"insert orders id; publish mq orders:id\"\n" WEB "route=order\n" USERS "\n"
@@ -91,11 +91,10 @@ static bool check_change(const struct store_case *row, const struct change *chan
     return true;
 }
 
-static void every_change_builds_and_the_expected_ones_help(void **state)
+static void every_change_builds_and_the_expected_ones_help(void **)
 {
     const char *filter = getenv("OUTAGE_PRINT_CASES");
     bool has_applied[FAMILY_COUNT][MAX_CHANGES] = {0};
-    (void)state;
     for (const struct store_case *row = cases; row < cases + sizeof cases / sizeof *cases; row++) {
         char system[4000];
         if (filter && !strstr(row->name, filter))
@@ -121,13 +120,12 @@ static void every_change_builds_and_the_expected_ones_help(void **state)
     assert_int_equal(complaints, 0);
 }
 
-static void sentinels_join_and_leave_the_routes_of_a_running_system(void **state)
+static void sentinels_join_and_leave_the_routes_of_a_running_system(void **)
 {
     struct session *session =
         open_built_session(HOSTS "add store r on data\n"
                                  "route count \"r = get r r; if r == nil lock r in r; incr r n "
                                  "catch error delete r n\"\n" WEB "route=count\n" USERS "\n");
-    (void)state;
     type(session, "run 1s");
     add(session, ADD_SENTINELS, "r");
     assert_non_null(strstr(plan.lines, "route count \"r = get s1,s2,s3 r; if r == nil lock r in "
@@ -143,24 +141,22 @@ static void sentinels_join_and_leave_the_routes_of_a_running_system(void **state
     session_close(session);
 }
 
-static void only_records_skipped_after_a_group_has_started_are_wrong(void **state)
+static void only_records_skipped_after_a_group_has_started_are_wrong(void **)
 {
     struct session *session = open_built_session(
         HOSTS "add kafka mq on data\nroute mail \"if key == 100 throw poison\"\n"
               "add worker w on app from=mq route=mail\n" CLIENT "to=mq op=produce\n");
-    (void)state;
     type(session, "run 30s");
     assert_true(figure(session, "w.skipped") > 1);
     assert_int_equal(figure(session, "world.wrong"), 1);
     session_close(session);
 }
 
-static void an_unconfirmed_kafka_publish_of_the_shorthand_times_out(void **state)
+static void an_unconfirmed_kafka_publish_of_the_shorthand_times_out(void **)
 {
     struct session *session = open_built_session(
         HOSTS "add kafka mq on data\n" WEB "publish=mq publish_confirms=yes\n" CLIENT
               "to=web op=http timeout=5min connections=200 count=100\nat 5s destroy data\n");
-    (void)state;
     type(session, "run 2min");
     assert_int_equal(figure(session, "world.total_failed"), 0);
     type(session, "run 15s");

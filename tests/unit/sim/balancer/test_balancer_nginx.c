@@ -28,14 +28,13 @@ static struct world *open_large_world(uint32_t clients)
 
 /* The expected responses are those of nginx 1.22.1 to 305 requests. The order within one
  * millisecond may differ. */
-static void the_same_requests_are_refused_as_by_nginx(void **unused)
+static void the_same_requests_are_refused_as_by_nginx(void **)
 {
     enum { ROWS = 305 };
     unsigned long at_ms[ROWS + 1] = {0};
     bool passed[ROWS] = {false};
     char line[400], *rest;
     unsigned rows = 0;
-    (void)unused;
     snprintf(line, sizeof line, "%s/tests/truth/cures/limit_req-trace.csv",
              getenv("OUTAGE_SOURCE"));
     FILE *file = fopen(line, "r");
@@ -68,9 +67,8 @@ static void the_same_requests_are_refused_as_by_nginx(void **unused)
     plain_close(world);
 }
 
-static void each_user_has_a_separate_limit(void **unused)
+static void each_user_has_a_separate_limit(void **)
 {
-    (void)unused;
     struct world *world =
         balanced("check=no limit_req=\"rate=1r/m burst=1 nodelay\" limit_key=binary_remote_addr",
                  "people=300 rate=1000/s count=6000");
@@ -81,9 +79,8 @@ static void each_user_has_a_separate_limit(void **unused)
     plain_close(world);
 }
 
-static void a_refusal_has_its_status_and_keeps_the_connection(void **unused)
+static void a_refusal_has_its_status_and_keeps_the_connection(void **)
 {
-    (void)unused;
     struct world *world = balanced("check=no limit_req=\"rate=1r/m\" limit_req_status=429",
                                    "rate=max connections=1 count=10");
     run_more_ms(world, 5000);
@@ -93,10 +90,9 @@ static void a_refusal_has_its_status_and_keeps_the_connection(void **unused)
     plain_close(world);
 }
 
-static void a_client_that_times_out_frees_its_slot(void **unused)
+static void a_client_that_times_out_frees_its_slot(void **)
 {
     static const char *const clients[] = {"http=1.1", "http=2"};
-    (void)unused;
     for (unsigned i = 0; i < 2; i++) {
         char line[120];
         snprintf(line, sizeof line, "rate=50/s timeout=300ms %s", clients[i]);
@@ -119,7 +115,7 @@ static void a_client_that_times_out_frees_its_slot(void **unused)
     }
 }
 
-static void the_next_server_is_tried_as_configured(void **unused)
+static void the_next_server_is_tried_as_configured(void **)
 {
     static const struct {
         const char *conditions, *fault, *method;
@@ -132,7 +128,6 @@ static void the_next_server_is_tried_as_configured(void **unused)
                  {"timeout", "pause", "GET", 1, 2},
                  {"timeout", "pause", "POST", 0, 0},
                  {"timeout,non_idempotent", "pause", "POST", 1, 2}};
-    (void)unused;
     for (unsigned i = 0; i < sizeof cases / sizeof *cases; i++) {
         char line[160];
         snprintf(line, sizeof line, "check=no proxy_read_timeout=1s proxy_next_upstream=%s",
@@ -157,18 +152,16 @@ static void the_next_server_is_tried_as_configured(void **unused)
 }
 
 /* `nginx -t` fails on both. */
-static void a_burst_or_delay_of_zero_is_refused(void **unused)
+static void a_burst_or_delay_of_zero_is_refused(void **)
 {
-    (void)unused;
     struct limit_req limit;
     assert_true(limit_req_parse("rate=10r/s burst=2 delay=1", &limit));
     assert_false(limit_req_parse("rate=10r/s burst=0", &limit));
     assert_false(limit_req_parse("rate=10r/s burst=2 delay=0", &limit));
 }
 
-static void idle_connections_make_room_for_new_ones(void **unused)
+static void idle_connections_make_room_for_new_ones(void **)
 {
-    (void)unused;
     struct world *world = balanced("check=no", "people=100 rate=100/s count=100");
     run_more_ms(world, 2000);
     assert_true(plain_metric(world, "lb.connections") > 32);
@@ -182,7 +175,7 @@ static void idle_connections_make_room_for_new_ones(void **unused)
 }
 
 /* The expected orders are those of nginx 1.22.1. In the last two, server a refuses connections. */
-static void the_round_robin_has_the_order_of_nginx(void **unused)
+static void the_round_robin_has_the_order_of_nginx(void **)
 {
     static const struct {
         const char *settings, *order;
@@ -191,7 +184,6 @@ static void the_round_robin_has_the_order_of_nginx(void **unused)
         {"program=nginx weights=3,1,2 max_fails=0", "cbcccbcccbcccbcccbcc"},
         {"program=nginx weights=6,1,2 server_max_fails=3", "cbcccbccbccbccbccbcc"},
     };
-    (void)unused;
     for (unsigned i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct world *world = balanced(cases[i].settings, "rate=0/s");
         if (i > 0)
@@ -208,7 +200,7 @@ static void the_round_robin_has_the_order_of_nginx(void **unused)
     }
 }
 
-static void reloads_and_faults_leak_no_connection(void **unused)
+static void reloads_and_faults_leak_no_connection(void **)
 {
     static const char *const commands[] = {"tell lb reload",
                                            "tell lb reload",
@@ -233,7 +225,6 @@ static void reloads_and_faults_leak_no_connection(void **unused)
                                            "set lb proxy_buffering=no",
                                            "set c response=6MB",
                                            "set c response=1KB"};
-    (void)unused;
     for (uint64_t seed = 1; seed <= 8; seed++) {
         struct stream random = stream_of(seed, "lb", "commands");
         struct world *world =

@@ -39,7 +39,7 @@ static void check_request(const struct retry_case *retry_case, const char *comma
     plain_close(world);
 }
 
-static void the_policy_chooses_the_server_for_a_retry(void **unused)
+static void the_policy_chooses_the_server_for_a_retry(void **)
 {
     static const struct retry_case cases[] = {
         {"policy=leastconn", "a", false, 0},
@@ -54,12 +54,11 @@ static void the_policy_chooses_the_server_for_a_retry(void **unused)
         {"policy=source retries=5", "a", true, 4000},
         {"policy=leastconn redispatch=no", "a", true, 3000},
     };
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
         check_request(&cases[i], NULL);
 }
 
-static void retries_to_the_only_server_are_one_second_apart(void **unused)
+static void retries_to_the_only_server_are_one_second_apart(void **)
 {
     static const struct retry_case cases[] = {
         {"weights=1,0,0 retries=0", "a", true, 0},
@@ -69,20 +68,18 @@ static void retries_to_the_only_server_are_one_second_apart(void **unused)
         {"weights=1,0,0 retries=5 timeout_connect=300ms", "a", true, 1500},
         {"weights=1,0,0 max_fails=1", "a", true, 0}, /* nginx does not retry it */
     };
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
         check_request(&cases[i], NULL);
 }
 
 /* A request that is waiting to retry a server still does so, and moves to another server when it
  * is refused. */
-static void a_server_is_disabled_while_a_request_waits(void **unused)
+static void a_server_is_disabled_while_a_request_waits(void **)
 {
     static const struct retry_case three_servers = {"policy=source", "a", false, 1000},
                                    two_servers = {"policy=source weights=1,1,0", "a", false, 2000},
                                    no_redispatch = {"policy=source redispatch=no", "a", true, 3000},
                                    draining = {"policy=source", "a", false, 2000};
-    (void)unused;
     check_request(&three_servers, "tell lb disable server a");
     check_request(&two_servers, "tell lb disable server a");
     check_request(&no_redispatch, "tell lb disable server a");

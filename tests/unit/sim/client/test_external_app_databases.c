@@ -52,9 +52,8 @@ static void replica_joins(struct world *world)
     assert_app_reply(world, 9, "SELECT 3", OK);
 }
 
-static void a_key_that_moves_has_one_event_at_each_end(void **unused)
+static void a_key_that_moves_has_one_event_at_each_end(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save= notify-keyspace-events=KA");
     app_request(world, 1, "XADD a 1-1 f v");
     app_request(world, 1, "EXPIRE a 100");
@@ -72,9 +71,8 @@ static void a_key_that_moves_has_one_event_at_each_end(void **unused)
     plain_close(world);
 }
 
-static void select_in_a_script_is_local_and_monitor_shows_it(void **unused)
+static void select_in_a_script_is_local_and_monitor_shows_it(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save=");
     assert_contains(app_request(world, 1, "CLIENT INFO"), " db=3 ");
     assert_app_reply(world, 2, "MONITOR", OK);
@@ -88,9 +86,8 @@ static void select_in_a_script_is_local_and_monitor_shows_it(void **unused)
     plain_close(world);
 }
 
-static void watches_and_blocking_commands_are_per_database(void **unused)
+static void watches_and_blocking_commands_are_per_database(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save=");
     assert_app_reply(world, 1, "WATCH w", OK);
     app_request(world, 3, "SET w other");
@@ -115,9 +112,8 @@ static void watches_and_blocking_commands_are_per_database(void **unused)
     plain_close(world);
 }
 
-static void a_consumer_group_does_not_trigger_watch_or_tracking(void **unused)
+static void a_consumer_group_does_not_trigger_watch_or_tracking(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save=");
     app_request(world, 1, "XADD s 1-1 f v");
     app_request(world, 2, "HELLO 3");
@@ -135,9 +131,8 @@ static void a_consumer_group_does_not_trigger_watch_or_tracking(void **unused)
     plain_close(world);
 }
 
-static void a_flush_unblocks_xreadgroup(void **unused)
+static void a_flush_unblocks_xreadgroup(void **)
 {
-    (void)unused;
     static const char *const flushes[] = {"FLUSHALL", "-n 3 FLUSHDB"};
     struct world *world = open_with_database_three("save=");
     app_send(world, 3, "XREAD BLOCK 0 STREAMS s 0");
@@ -152,9 +147,8 @@ static void a_flush_unblocks_xreadgroup(void **unused)
     plain_close(world);
 }
 
-static void evicting_a_stream_unblocks_readers_and_invalidates_on_a_replica(void **unused)
+static void evicting_a_stream_unblocks_readers_and_invalidates_on_a_replica(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save= maxmemory-policy=allkeys-lru");
     replica_joins(world);
     app_request(world, 1, "XGROUP CREATE s g 0 MKSTREAM");
@@ -175,9 +169,8 @@ static void evicting_a_stream_unblocks_readers_and_invalidates_on_a_replica(void
     plain_close(world);
 }
 
-static void writes_by_simulated_clients_send_invalidations(void **unused)
+static void writes_by_simulated_clients_send_invalidations(void **)
 {
-    (void)unused;
     struct world *world = open_with_database_three("save=");
     app_request(world, 1, "HELLO 3");
     assert_app_reply(world, 1, "CLIENT TRACKING ON BCAST", OK);
@@ -187,9 +180,8 @@ static void writes_by_simulated_clients_send_invalidations(void **unused)
     plain_close(world);
 }
 
-static void a_script_is_refused_as_its_write_would_be(void **unused)
+static void a_script_is_refused_as_its_write_would_be(void **)
 {
-    (void)unused;
     static const char writes[] = "EVAL \"return redis.call('set', 'a', 1)\" 0";
     struct world *world = open_with_database_three("min-replicas-to-write=1");
     assert_contains(app_request(world, 1, writes), "-NOREPLICAS");
@@ -218,9 +210,8 @@ static void assert_all_types_present(struct world *world, uint32_t connection, c
     assert_app_reply(world, connection, "GET n", "$1\r\n2\r\n");
 }
 
-static void every_type_survives_a_rewrite_a_kill_a_power_cut_and_a_failover(void **unused)
+static void every_type_survives_a_rewrite_a_kill_a_power_cut_and_a_failover(void **)
 {
-    (void)unused;
     static const char script[] =
         "EVAL \"redis.call('xadd', 's', ARGV[1], 'f', 'v') redis.call('setbit', 'bits', ARGV[2], 1)"
         " redis.call('select', 7) return redis.call('incr', 'n')\" 0";

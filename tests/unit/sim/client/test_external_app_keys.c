@@ -77,9 +77,8 @@ static void power_off_and_on(struct world *world)
 
 /* --- Keys that the app removes on purpose ----------------------------------------------------- */
 
-static void keys_that_the_app_removes_are_not_lost(void **unused)
+static void keys_that_the_app_removes_are_not_lost(void **)
 {
-    (void)unused;
     static const struct {
         const char *first, *second, *expected_keys;
     } rows[] = {
@@ -113,9 +112,8 @@ static void keys_that_the_app_removes_are_not_lost(void **unused)
     }
 }
 
-static void a_flush_in_a_transaction_is_not_a_loss(void **unused)
+static void a_flush_in_a_transaction_is_not_a_loss(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\" appendonly=yes appendfsync=always");
     app_request(world, 1, "MSET a 1 b 2");
     app_request(world, 1, "MULTI");
@@ -132,9 +130,8 @@ static void a_flush_in_a_transaction_is_not_a_loss(void **unused)
 }
 
 /* The app did not flush its keys itself, so it still relies on them. */
-static void a_flush_by_an_operator_is_a_loss(void **unused)
+static void a_flush_by_an_operator_is_a_loss(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\"");
     app_request(world, 1, "MSET a 1 b 2");
     answers(world, "FLUSHALL", "OK");
@@ -151,9 +148,8 @@ static void a_flush_by_an_operator_is_a_loss(void **unused)
 }
 
 /* The AOF and the replica get one FLUSHALL, however many keys there are. */
-static void a_flush_is_one_command_in_the_aof(void **unused)
+static void a_flush_is_one_command_in_the_aof(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\" appendonly=yes repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache");
@@ -171,9 +167,8 @@ static void a_flush_is_one_command_in_the_aof(void **unused)
 
 /* --- Keys that reappear ----------------------------------------------------------------------- */
 
-static void a_deleted_key_may_reappear(void **unused)
+static void a_deleted_key_may_reappear(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\"");
     app_request(world, 1, "MSET session:ann x session:bob y cart z");
     app_request(world, 1, "SAVE");
@@ -193,9 +188,8 @@ static void a_deleted_key_may_reappear(void **unused)
 }
 
 /* A power cut can also undo a TTL. */
-static void an_expired_key_may_reappear(void **unused)
+static void an_expired_key_may_reappear(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\"");
     app_request(world, 1, "SET token x EX 600");
     app_request(world, 1, "SAVE");
@@ -228,9 +222,8 @@ static const char *format_losses(struct world *world, uint64_t since_ns)
     return buffer;
 }
 
-static void a_loss_stays_reported_when_the_app_keeps_writing(void **unused)
+static void a_loss_stays_reported_when_the_app_keeps_writing(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\"");
     app_request(world, 1, "MSET session x cart y");
     app_request(world, 1, "SAVE");
@@ -256,9 +249,8 @@ static void a_loss_stays_reported_when_the_app_keeps_writing(void **unused)
     plain_close(world);
 }
 
-static void a_loss_in_a_failover_stays_reported(void **unused)
+static void a_loss_in_a_failover_stays_reported(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\" repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache");
@@ -285,9 +277,8 @@ static enum external_app_half_open half_open_state(struct world *world, uint32_t
     return external_app_half_open(world, component_find(world, "app"), connection, &target);
 }
 
-static void only_a_keepalive_probe_resets_a_half_open_subscriber(void **unused)
+static void only_a_keepalive_probe_resets_a_half_open_subscriber(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=\"\"");
     app_request(world, 1, "SUBSCRIBE a b");
     app_send(world, 2, "BLPOP jobs 0");
@@ -379,9 +370,8 @@ static void assert_key_list_correct(struct world *world,
     }
 }
 
-static void the_key_list_is_correct_after_any_fault(void **unused)
+static void the_key_list_is_correct_after_any_fault(void **)
 {
-    (void)unused;
     static const char *const settings[] = {"save=\"\"", "save=\"1 1\"", "save=\"\" appendonly=yes",
                                            "appendonly=yes appendfsync=always"};
     for (uint64_t seed = 1; seed <= 12; seed++) {

@@ -33,9 +33,8 @@ static struct world *open_connected_world(void)
     return world;
 }
 
-static void ten_replies_take_one_segment(void **unused)
+static void ten_replies_take_one_segment(void **)
 {
-    (void)unused;
     static const char *const lines[] = {"SET a 9998", "INCR a",  "INCR a",   "INCR a",
                                         "GET a",      "GET b",   "SET b 12", "GET b",
                                         "NOPE",       "DEL a b", NULL};
@@ -50,9 +49,8 @@ static void ten_replies_take_one_segment(void **unused)
     plain_close(world);
 }
 
-static void replies_before_a_blocking_command_or_quit_are_not_held_back(void **unused)
+static void replies_before_a_blocking_command_or_quit_are_not_held_back(void **)
 {
-    (void)unused;
     struct world *world = open_connected_world();
     assert_string_equal(send_pipeline(world, (const char *const[]){"SET a 1", "SET b 2",
                                                                    "BLPOP l 0", "GET a", NULL}),
@@ -69,16 +67,13 @@ static void replies_before_a_blocking_command_or_quit_are_not_held_back(void **u
 
 static size_t received_bytes;
 
-static void count_bytes(void *user, struct world *world, const struct external_app_output *output)
+static void count_bytes(void *, struct world *, const struct external_app_output *output)
 {
-    (void)user;
-    (void)world;
     received_bytes += output->bytes;
 }
 
-static void replies_larger_than_the_send_buffer_all_arrive(void **unused)
+static void replies_larger_than_the_send_buffer_all_arrive(void **)
 {
-    (void)unused;
     const char *lines[201] = {NULL};
     struct world *world = open_connected_world();
     assert_app_reply(world, 1, "SETRANGE a 99999 x", ":100000\r\n");
@@ -92,9 +87,8 @@ static void replies_larger_than_the_send_buffer_all_arrive(void **unused)
     plain_close(world);
 }
 
-static void the_command_log_pairs_each_reply_with_its_request(void **unused)
+static void the_command_log_pairs_each_reply_with_its_request(void **)
 {
-    (void)unused;
     struct world *world = open_connected_world();
     uint32_t app = external_app_find(world);
     assert_app_reply(world, 2, "PING", "+PONG\r\n");
@@ -114,14 +108,13 @@ static void the_command_log_pairs_each_reply_with_its_request(void **unused)
     plain_close(world);
 }
 
-static void the_command_log_truncates_long_arguments_and_omits_passwords(void **unused)
+static void the_command_log_truncates_long_arguments_and_omits_passwords(void **)
 {
     static const char *const rows[][2] = {{"HSET h a b c d", "HSET h a b"},
                                           {"AUTH default secret", "AUTH"},
                                           {"SET k \"\"", "SET k "},
                                           {"SET k 0123456789012345678901234567890123456789가나",
                                            "SET k 0123456789012345678901234567890123456789"}};
-    (void)unused;
     struct world *world = open_connected_world();
     struct external_app_logged_command logged_command;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -140,10 +133,9 @@ static void the_command_log_truncates_long_arguments_and_omits_passwords(void **
 }
 
 /* Sends pipelines of 1 to 9 writes, while another client's writes take write numbers in between. */
-static void each_write_of_a_pipeline_keeps_its_key_and_time(void **unused)
+static void each_write_of_a_pipeline_keeps_its_key_and_time(void **)
 {
     enum { WRITES = 45 };
-    (void)unused;
     struct world *world = open_connected_world();
     struct external_app_key keys[WRITES + 1];
     uint64_t sent_ns[WRITES];
@@ -174,9 +166,8 @@ static void each_write_of_a_pipeline_keeps_its_key_and_time(void **unused)
     plain_close(world);
 }
 
-static void the_next_app_is_found_after_the_first_is_removed(void **unused)
+static void the_next_app_is_found_after_the_first_is_removed(void **)
 {
-    (void)unused;
     struct world *world = open_connected_world();
     plain_say(world, "add guest second on laptop");
     assert_int_equal(external_app_find(world), component_find(world, "app"));

@@ -18,9 +18,8 @@
         assert_string_equal(ours, theirs);                                                         \
     } while (0)
 
-static void numbers_match_the_c_library(void **state)
+static void numbers_match_the_c_library(void **)
 {
-    (void)state;
     static const int64_t numbers[] = {0,         1,         -1,        42,       -999,
                                       INT32_MAX, INT32_MIN, INT64_MAX, INT64_MIN};
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
@@ -35,17 +34,15 @@ static void numbers_match_the_c_library(void **state)
     }
 }
 
-static void ascii_strings_match_the_c_library(void **state)
+static void ascii_strings_match_the_c_library(void **)
 {
-    (void)state;
     static const char unterminated[3] = {'a', 'b', 'c'};
     ASSERT_LIKE_SNPRINTF("%s|%8s|%-8s|%2s|%.2s|%3c|", "a", "bb", "ccc", "dddd", "eeee", 'f');
     ASSERT_LIKE_SNPRINTF("%.*s|%.*s|%s", 3, unterminated, -1, "whole", "%s");
 }
 
-static void widths_count_cells(void **state)
+static void widths_count_cells(void **)
 {
-    (void)state;
     char line[64];
     text_printf(&TEXT(line), "%-6s|%6s|%s", "유실", "1건", GROUPED(1234567));
     assert_string_equal(line, "유실  |   1건|1,234,567");
@@ -55,9 +52,8 @@ static void widths_count_cells(void **state)
     assert_int_equal(text_cells("\xed\xff", 2), 2);
 }
 
-static void a_full_buffer_is_truncated_and_stays_terminated(void **state)
+static void a_full_buffer_is_truncated_and_stays_terminated(void **)
 {
-    (void)state;
     char line[8];
     struct text text = TEXT(line);
     text_printf(&text, "%s%*s", "유실됨", INT32_MAX, "x");
@@ -65,9 +61,8 @@ static void a_full_buffer_is_truncated_and_stays_terminated(void **state)
     assert_string_equal(line, "유실 ");
 }
 
-static void tr_selects_the_format(void **state)
+static void tr_selects_the_format(void **)
 {
-    (void)state;
     char line[64];
     struct text text = TEXT(line);
     for (enum language language = LANGUAGE_EN; language < LANGUAGES; language++)

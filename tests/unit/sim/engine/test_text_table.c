@@ -20,9 +20,8 @@ static void append_row(struct text_table *table, const char *a, const char *b, c
     text_table_end_row(table);
 }
 
-static void append_sample(struct text_table *table, const void *user)
+static void append_sample(struct text_table *table, const void *)
 {
-    (void)user;
     text_table_heading(table, "name\tkeys\tstate");
     append_row(table, "캐시", "7", "up");
     append_row(table, "sessions", "1,234,567", "down");
@@ -30,9 +29,8 @@ static void append_sample(struct text_table *table, const void *user)
     append_row(table, "db", "", "");
 }
 
-static void fixed_columns_align_and_never_touch(void **state)
+static void fixed_columns_align_and_never_touch(void **)
 {
-    (void)state;
     char buffer[256];
     struct text text = TEXT(buffer);
     struct text_table table = text_table_begin(&text, LANGUAGE_EN);
@@ -48,9 +46,8 @@ static void fixed_columns_align_and_never_touch(void **state)
     assert_false(text.cut);
 }
 
-static void fitted_columns_take_their_widest_cell(void **state)
+static void fitted_columns_take_their_widest_cell(void **)
 {
-    (void)state;
     char buffer[256];
     struct text text = TEXT(buffer);
     text_add(&text, "title\n");
@@ -69,9 +66,8 @@ static void fitted_columns_take_their_widest_cell(void **state)
                                 "db\n");
 }
 
-static void the_last_column_repeats(void **state)
+static void the_last_column_repeats(void **)
 {
-    (void)state;
     enum { CELLS = 2 * TEXT_TABLE_MAX_COLUMNS };
     char buffer[4 * CELLS];
     struct text text = TEXT(buffer);
@@ -117,9 +113,8 @@ static void assert_rows_are_shown_or_counted(const struct text *text, enum langu
     assert_int_equal(text->cut, text->bytes <= strlen(title) + ROWS * strlen(row));
 }
 
-static void every_buffer_size_ends_with_whole_rows(void **state)
+static void every_buffer_size_ends_with_whole_rows(void **)
 {
-    (void)state;
     for (size_t bytes = 1; bytes < 600; bytes++)
         for (enum language language = LANGUAGE_EN; language < LANGUAGES; language++) {
             struct text text = {test_malloc(bytes), bytes, 0, false};
@@ -132,9 +127,8 @@ static void every_buffer_size_ends_with_whole_rows(void **state)
         }
 }
 
-static void one_oversized_row_is_left_out(void **state)
+static void one_oversized_row_is_left_out(void **)
 {
-    (void)state;
     char buffer[200];
     struct text text = TEXT(buffer);
     struct text_table table = text_table_begin(&text, LANGUAGE_EN);

@@ -54,9 +54,8 @@ static const struct {
     {"leak down 10MB/s", ERROR_NOT_UP, 1},
 };
 
-static void invalid_uses_are_reported_with_their_position(void **unused)
+static void invalid_uses_are_reported_with_their_position(void **)
 {
-    (void)unused;
     struct world *world = small_world();
     plain_say(world, "add client down on app-1 to=cache");
     plain_say(world, "kill down");

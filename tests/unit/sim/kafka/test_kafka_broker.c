@@ -43,20 +43,18 @@ static void assert_logged(struct world *world, const char *component, const char
 
 /* The expected values come from another implementation, which agrees with the vectors in Kafka's
  * own tests. */
-static void a_key_maps_to_the_same_partition_as_in_kafka(void **unused)
+static void a_key_maps_to_the_same_partition_as_in_kafka(void **)
 {
     static const struct {
         uint64_t key;
         uint32_t partition;
     } rows[] = {{0, 4}, {1, 6}, {17, 8}, {255, 1}, {4096, 4}, {1234567, 11}};
-    (void)unused;
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
         assert_int_equal(kafka_partition(rows[i].key, 12), rows[i].partition);
 }
 
-static void settings_apply_to_all_brokers(void **unused)
+static void settings_apply_to_all_brokers(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=3 replication.factor=2", "rate=30/s");
     plain_run_ms(world, 1000);
     same(world, "k1.leads", 1);
@@ -84,9 +82,8 @@ static void settings_apply_to_all_brokers(void **unused)
 }
 
 /* After InvalidReplicationFactor the topic does not exist, so the producer waits. */
-static void a_topic_needs_enough_brokers(void **unused)
+static void a_topic_needs_enough_brokers(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=2 replication.factor=4", "rate=30/s");
     plain_run_ms(world, 5000);
     same(world, "k1.offline", 2);
@@ -103,9 +100,8 @@ static void a_topic_needs_enough_brokers(void **unused)
 
 /* The producer rejects a record that exceeds its own limit, and the broker rejects an oversized
  * batch. */
-static void large_records_are_refused(void **unused)
+static void large_records_are_refused(void **)
 {
-    (void)unused;
     struct world *world =
         open_three_brokers("partitions=2 replication.factor=2", "rate=20/s value=1100KB");
     plain_say(world, "add client small on shop-1 to=k2 op=produce rate=50/s keys=10");
@@ -135,9 +131,8 @@ static void large_records_are_refused(void **unused)
 
 /* A batch of several records is not split if it is no larger than batch.size, so it is resent
  * until it times out. */
-static void a_batch_may_be_too_large(void **unused)
+static void a_batch_may_be_too_large(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers(
         "message.max.bytes=2000", "rate=50/s value=500B linger=100ms timeout=40s idempotence=no");
     plain_run_ms(world, 39000);
@@ -152,9 +147,8 @@ static void a_batch_may_be_too_large(void **unused)
 }
 
 /* The app calls send() again as soon as it throws. */
-static void refused_records_take_time(void **unused)
+static void refused_records_take_time(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("", "rate=max connections=3 value=2MB");
     plain_say(world, "add client again on shop-1 to=k1 op=produce rate=10/s value=2MB "
                      "retry=unlimited retry_delay=0s");
@@ -167,9 +161,8 @@ static void refused_records_take_time(void **unused)
 
 /* A broker accepts session timeouts from 6 s to 30 min. With a timeout below the heartbeat
  * interval, the consumer is not even created. The app keeps running, and a valid value fixes it. */
-static void session_timeouts_have_limits(void **unused)
+static void session_timeouts_have_limits(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=6", "rate=20/s");
     plain_say(world, "add worker never on work-1 from=k1 group=mail session-timeout=2500ms");
     plain_say(world, "add worker short on work-1 from=k1 group=mail session.timeout.ms=5999");
@@ -198,9 +191,8 @@ static void session_timeouts_have_limits(void **unused)
 
 /* delivery.timeout.ms must cover one request plus linger.ms. Otherwise the producer is not
  * created and every send() fails. The app keeps running, and a valid value fixes it. */
-static void the_delivery_timeout_must_cover_one_request(void **unused)
+static void the_delivery_timeout_must_cover_one_request(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("", "rate=40/s linger=500ms timeout=30s");
     plain_say(world, "add client just on shop-1 to=k1 op=produce rate=40/s linger=500ms "
                      "timeout=30500ms");
@@ -226,9 +218,8 @@ static void the_delivery_timeout_must_cover_one_request(void **unused)
 
 /* Clients refresh their metadata when it is 5 minutes old, and a group consumes only the
  * partitions that its leader knows about. */
-static void clients_discover_new_partitions_late(void **unused)
+static void clients_discover_new_partitions_late(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=3 replication.factor=2", "rate=50/s");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms");
     plain_run_ms(world, 60000);
@@ -247,9 +238,8 @@ static void clients_discover_new_partitions_late(void **unused)
 
 /* A client that loses a connection refreshes its metadata at once, and so learns about new
  * partitions too. */
-static void an_error_refreshes_the_partition_metadata(void **unused)
+static void an_error_refreshes_the_partition_metadata(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=3 replication.factor=3", "rate=50/s");
     plain_say(world, "add worker mail on work-1 from=k1,k2,k3 work=1ms");
     plain_run_ms(world, 20000);
@@ -262,9 +252,8 @@ static void an_error_refreshes_the_partition_metadata(void **unused)
     plain_close(world);
 }
 
-static void a_partition_without_a_leader_blocks_no_other(void **unused)
+static void a_partition_without_a_leader_blocks_no_other(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=3", "rate=300/s keys=3000");
     plain_run_ms(world, 5000);
     plain_say(world, "kill k2");
@@ -281,9 +270,8 @@ static void a_partition_without_a_leader_blocks_no_other(void **unused)
     plain_close(world);
 }
 
-static void each_group_reads_all_records(void **unused)
+static void each_group_reads_all_records(void **)
 {
-    (void)unused;
     struct world *world =
         open_three_brokers("partitions=4 replication.factor=3", "rate=200/s count=4000");
     plain_say(world, "add worker mail on work-1 from=k1,k2 group=mail work=1ms commit=after "
@@ -299,9 +287,8 @@ static void each_group_reads_all_records(void **unused)
 }
 
 /* Offsets and members are stored as records, so another broker can take over the group. */
-static void a_group_survives_the_loss_of_its_coordinator(void **unused)
+static void a_group_survives_the_loss_of_its_coordinator(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=4 replication.factor=3", "rate=200/s");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms commit=after "
                      "auto-offset-reset=earliest");
@@ -323,9 +310,8 @@ static void a_group_survives_the_loss_of_its_coordinator(void **unused)
 }
 
 /* A killed consumer returns with a new member ID, and the group waits for the old one. */
-static void a_restarted_consumer_waits_for_its_old_member_id(void **unused)
+static void a_restarted_consumer_waits_for_its_old_member_id(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=4", "rate=100/s");
     plain_say(world, "add worker mail on work-1 from=k1,k2,k3 work=1ms commit=after "
                      "auto-offset-reset=earliest");
@@ -340,9 +326,8 @@ static void a_restarted_consumer_waits_for_its_old_member_id(void **unused)
 
 /* When all its log directories have failed, the broker exits and the others take over its
  * partitions. */
-static void a_full_disk_stops_the_broker(void **unused)
+static void a_full_disk_stops_the_broker(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("partitions=3 replication.factor=3", "rate=300/s");
     plain_run_ms(world, 5000);
     plain_say(world, "fill-disk kafka-3");
@@ -356,9 +341,8 @@ static void a_full_disk_stops_the_broker(void **unused)
     plain_close(world);
 }
 
-static void a_broker_can_be_removed(void **unused)
+static void a_broker_can_be_removed(void **)
 {
-    (void)unused;
     struct world *world =
         open_three_brokers("partitions=3 replication.factor=3", "rate=300/s keys=100");
     plain_run_ms(world, 5000);
@@ -374,9 +358,8 @@ static void a_broker_can_be_removed(void **unused)
 }
 
 /* The broker remembers the partitions that a consumer has requested, even when leaders change. */
-static void a_thousand_partitions_survive_a_broker_restart(void **unused)
+static void a_thousand_partitions_survive_a_broker_restart(void **)
 {
-    (void)unused;
     struct world *world =
         open_three_brokers("partitions=1000 replication.factor=3", "rate=200/s keys=40");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms commit=after "
@@ -395,9 +378,8 @@ static void a_thousand_partitions_survive_a_broker_restart(void **unused)
     plain_close(world);
 }
 
-static void kafka_topics_filters_partitions(void **unused)
+static void kafka_topics_filters_partitions(void **)
 {
-    (void)unused;
     struct world *world =
         open_three_brokers("partitions=3 replication.factor=2 min.insync.replicas=2", "rate=30/s");
     const char *under_replicated_command =
@@ -419,9 +401,8 @@ static void kafka_topics_filters_partitions(void **unused)
     plain_close(world);
 }
 
-static void the_error_report_lists_a_producers_exceptions(void **unused)
+static void the_error_report_lists_a_producers_exceptions(void **)
 {
-    (void)unused;
     struct world *world = open_three_brokers("message.max.bytes=2000", "rate=10/s value=5KiB");
     struct text report = TEXT((char[1024]){0});
     plain_run_ms(world, 1000);

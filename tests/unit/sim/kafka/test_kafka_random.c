@@ -171,7 +171,7 @@ static void assert_replicas_agree(struct world *world, uint64_t seed)
  * copies are in sockets. */
 static void assert_ledger_copy_counts(struct world *world, uint64_t seed)
 {
-    uint32_t(*log_copies)[2] = calloc(world->writes + 1, sizeof *log_copies), follower_copies;
+    uint32_t (*log_copies)[2] = calloc(world->writes + 1, sizeof *log_copies), follower_copies;
     assert_non_null(log_copies);
     for (uint32_t i = 0; (i = component_next(world, i, KIND_KAFKA)) != 0;)
         for (uint32_t partition = 1; partition < kafka_broker_of(world, i)->replicas.count;
@@ -248,9 +248,8 @@ static void check_accounting(struct world *world, uint64_t seed, int64_t sums[4]
     sums[3] += plain_metric(world, "c0.done_twice") + plain_metric(world, "c1.done_twice");
 }
 
-static void no_record_is_unaccounted_for(void **unused)
+static void no_record_is_unaccounted_for(void **)
 {
-    (void)unused;
     int64_t sums[4] = {0};
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();

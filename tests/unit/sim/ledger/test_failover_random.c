@@ -222,15 +222,13 @@ static void check_all_seeds(bool has_sentinels)
         assert_in_range(lost, writes / 100, writes * 3 / 4);
 }
 
-static void the_ledger_matches_the_keys_of_a_fixed_master(void **state)
+static void the_ledger_matches_the_keys_of_a_fixed_master(void **)
 {
-    (void)state;
     check_all_seeds(false);
 }
 
-static void the_ledger_matches_the_keys_after_failovers(void **state)
+static void the_ledger_matches_the_keys_after_failovers(void **)
 {
-    (void)state;
     check_all_seeds(true);
 }
 

@@ -38,9 +38,8 @@ static void restart_redis(struct world *world, const char *name)
 
 /* --- Behind a balancer ------------------------------------------------------------------------ */
 
-static void writes_through_a_balancer_are_attributed_to_redis(void **unused)
+static void writes_through_a_balancer_are_attributed_to_redis(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add balancer lb on lb1 to=x mode=tcp");
     plain_say(world, "add client c on a1 to=lb rate=100/s arrival=constant count=300");
@@ -56,9 +55,8 @@ static void writes_through_a_balancer_are_attributed_to_redis(void **unused)
     plain_close(world);
 }
 
-static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unused)
+static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add balancer lb on lb1 to=x,y mode=tcp");
     plain_say(world, "add client c on a1 to=lb rate=200/s connections=4 count=400");
@@ -79,9 +77,8 @@ static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unus
 }
 
 /* The balancer also routes to a replica, which accepted none of the writes and accepts none now. */
-static void the_server_that_accepts_writes_is_responsible_for_them(void **unused)
+static void the_server_that_accepts_writes_is_responsible_for_them(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
     plain_say(world, "add balancer lb on lb1 to=x,y mode=tcp check=no");
     run_and_check_ms(world, 8000);
@@ -104,9 +101,8 @@ static void the_server_that_accepts_writes_is_responsible_for_them(void **unused
 
 /* --- A client that switches servers ----------------------------------------------------------- */
 
-static void a_client_can_switch_servers_and_back_without_loss(void **unused)
+static void a_client_can_switch_servers_and_back_without_loss(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s keepalive=no");
     for (unsigned i = 0; i < 3; i++) {
@@ -125,9 +121,8 @@ static void a_client_can_switch_servers_and_back_without_loss(void **unused)
 
 /* --- Replicas --------------------------------------------------------------------------------- */
 
-static void a_promoted_replica_becomes_responsible_for_all_writes(void **unused)
+static void a_promoted_replica_becomes_responsible_for_all_writes(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
     run_and_check_ms(world, 8000);
     plain_say(world, "add client c on a1 to=x rate=100/s arrival=constant");
@@ -148,9 +143,8 @@ static void a_promoted_replica_becomes_responsible_for_all_writes(void **unused)
     plain_close(world);
 }
 
-static void a_demoted_master_loses_the_writes_that_it_accepted(void **unused)
+static void a_demoted_master_loses_the_writes_that_it_accepted(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
     run_and_check_ms(world, 8000);
     plain_say(world, "add client c on a1 to=x rate=100/s count=100");
@@ -171,9 +165,8 @@ static void a_demoted_master_loses_the_writes_that_it_accepted(void **unused)
     plain_close(world);
 }
 
-static void a_new_replica_joins_its_masters_group(void **unused)
+static void a_new_replica_joins_its_masters_group(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s count=100");
     plain_say(world, "add client d on a1 to=y rate=100/s count=60");
@@ -200,9 +193,8 @@ static void a_new_replica_joins_its_masters_group(void **unused)
 
 /* Both servers had the same key before one replicated the other. A newer value supersedes the
  * writes that the sync discarded. */
-static void a_newer_value_supersedes_both_histories(void **unused)
+static void a_newer_value_supersedes_both_histories(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s keys=1 count=30");
     run_and_check_ms(world, 1500);
@@ -242,18 +234,16 @@ static uint64_t measure_write_memory(unsigned server_count, const char *keys)
     return bytes;
 }
 
-static void memory_grows_with_the_writes_of_each_server(void **unused)
+static void memory_grows_with_the_writes_of_each_server(void **)
 {
-    (void)unused;
     assert_true(measure_write_memory(20, "unique") < 10 * 2 * measure_write_memory(2, "unique"));
     assert_true(measure_write_memory(20, "100") < 10 * 2 * measure_write_memory(2, "100"));
 }
 
 /* --- Writes through an application server ----------------------------------------------------- */
 
-static void writes_lost_behind_a_server_count_for_its_clients(void **unused)
+static void writes_lost_behind_a_server_count_for_its_clients(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add server shop on r2 calls=x calls_op=set service=1ms");
     plain_say(world, "add server front on lb1 calls=shop service=1ms");
@@ -277,9 +267,8 @@ static void writes_lost_behind_a_server_count_for_its_clients(void **unused)
 
 /* The server wrote the value, but its response did not arrive, so the write was never
  * acknowledged. */
-static void a_request_without_a_response_loses_nothing(void **unused)
+static void a_request_without_a_response_loses_nothing(void **)
 {
-    (void)unused;
     struct world *world = open_redis_pair("");
     plain_say(world, "add server shop on r2 calls=x calls_op=set service=1ms external=300ms");
     plain_say(world, "add client users on a1 to=shop op=http rate=100/s count=50 timeout=100ms");
@@ -294,9 +283,8 @@ static void a_request_without_a_response_loses_nothing(void **unused)
 
 /* --- The state of a single write -------------------------------------------------------------- */
 
-static void an_overwritten_value_is_not_a_loss(void **unused)
+static void an_overwritten_value_is_not_a_loss(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=");
     write_some(world, "c", "1", 3, "");
     assert_int_equal(life_of(world, 1).state, WRITE_REPLACED);
@@ -313,9 +301,8 @@ static void an_overwritten_value_is_not_a_loss(void **unused)
 }
 
 /* A new client shares nothing with a client that was removed. */
-static void a_new_client_has_no_old_writes(void **unused)
+static void a_new_client_has_no_old_writes(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=");
     write_some(world, "c", "unique", 50, "");
     plain_say(world, "remove c");

@@ -4,9 +4,8 @@
 
 /* --- Records ---------------------------------------------------------------------------------- */
 
-static void an_unused_ledger_reports_nothing(void **state)
+static void an_unused_ledger_reports_nothing(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_SERVER);
     struct ledger_life life;
     ledger_ack(world, 1, A, 0);
@@ -31,9 +30,8 @@ static void an_unused_ledger_reports_nothing(void **state)
     assert_int_equal(ledger_compute_store_loss(world, A).lost, 0);
 }
 
-static void a_write_ends_only_once(void **state)
+static void a_write_ends_only_once(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     struct ledger_life life;
     commit(ORDERS, A, 1);
@@ -56,9 +54,8 @@ static void a_write_ends_only_once(void **state)
     assert_int_equal(ledger_member(world, C + 1), 0);
 }
 
-static void an_unacknowledged_write_is_kept_but_never_lost(void **state)
+static void an_unacknowledged_write_is_kept_but_never_lost(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     send_writes(ORDERS, A, 3, LEDGER_TIMED_OUT);
     send_writes(ORDERS, B, 2, LEDGER_REFUSED);
@@ -73,9 +70,8 @@ static void an_unacknowledged_write_is_kept_but_never_lost(void **state)
     assert_totals(ORDERS, 0, 0);
 }
 
-static void a_write_that_changed_nothing_cannot_be_lost(void **state)
+static void a_write_that_changed_nothing_cannot_be_lost(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     ledger_ack(world, ledger_write(world, ORDERS), A, 0);
     ledger_ack(world, ledger_write(world, ORDERS), A, 0);
@@ -98,9 +94,8 @@ static void a_write_that_changed_nothing_cannot_be_lost(void **state)
     assert_totals(ORDERS, 1, 1);
 }
 
-static void the_count_of_attempts_stops_at_seven(void **state)
+static void the_count_of_attempts_stops_at_seven(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     const uint64_t write = ledger_write(world, ORDERS);
     for (unsigned attempt = 1; attempt <= 9; attempt++) {
@@ -113,9 +108,8 @@ static void the_count_of_attempts_stops_at_seven(void **state)
     assert_int_equal(scripted_at(member_of(B), write)->acks, 0);
 }
 
-static void a_retried_write_belongs_to_the_store_that_acknowledged_it(void **state)
+static void a_retried_write_belongs_to_the_store_that_acknowledged_it(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     send_writes(ORDERS, A, 1, LEDGER_OPEN);
     take(C, 1);
@@ -128,9 +122,8 @@ static void a_retried_write_belongs_to_the_store_that_acknowledged_it(void **sta
     assert_totals(ORDERS, 1, 0);
 }
 
-static void a_user_loses_each_write_that_a_server_made_for_its_request(void **state)
+static void a_user_loses_each_write_that_a_server_made_for_its_request(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     replicate(B, 0);
     commit(SHOP, A, 6);
@@ -153,9 +146,8 @@ static void a_user_loses_each_write_that_a_server_made_for_its_request(void **st
     assert_totals(ORDERS, 0, 0);
 }
 
-static void only_an_acknowledged_change_is_served(void **state)
+static void only_an_acknowledged_change_is_served(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     send_writes(SHOP, A, 1, LEDGER_TIMED_OUT);
     commit(SHOP, 0, 1);
@@ -164,9 +156,8 @@ static void only_an_acknowledged_change_is_served(void **state)
     assert_false(ledger_reports(world, ORDERS));
 }
 
-static void work_and_duplicates_add_up_by_writer(void **state)
+static void work_and_duplicates_add_up_by_writer(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     commit(ORDERS, A, 1);
     commit(ORDERS, B, 1);
@@ -189,9 +180,8 @@ static void work_and_duplicates_add_up_by_writer(void **state)
     assert_int_equal(ledger_duplicated(world, CARTS), 0);
 }
 
-static void processed_and_lost_messages_are_never_unreachable(void **state)
+static void processed_and_lost_messages_are_never_unreachable(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     commit(ORDERS, A, 10);
     commit(ORDERS, B, 10);
@@ -210,9 +200,8 @@ static void processed_and_lost_messages_are_never_unreachable(void **state)
 
 /* --- The responsible store -------------------------------------------------------------------- */
 
-static void joining_merges_whole_families(void **state)
+static void joining_merges_whole_families(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     ledger_join(world, A, SHOP);
     ledger_join(world, SHOP, A);
@@ -231,9 +220,8 @@ static void joining_merges_whole_families(void **state)
     assert_int_equal(visited, 7);
 }
 
-static void a_write_stays_in_the_group_that_took_it(void **state)
+static void a_write_stays_in_the_group_that_took_it(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, B, 2);
     ledger_join(world, B, A);
@@ -248,9 +236,8 @@ static void a_write_stays_in_the_group_that_took_it(void **state)
     assert_int_equal(ledger_kept_by(world, B).acked, 2);
 }
 
-static void without_a_reachable_store_each_write_stays_where_it_was_taken(void **state)
+static void without_a_reachable_store_each_write_stays_where_it_was_taken(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     ledger_join(world, B, A);
     scene.targets[ORDERS][0] = 0;
@@ -260,9 +247,8 @@ static void without_a_reachable_store_each_write_stays_where_it_was_taken(void *
     assert_totals(ORDERS, 0, 3);
 }
 
-static void a_master_is_preferred_and_then_the_store_that_took_the_write(void **state)
+static void a_master_is_preferred_and_then_the_store_that_took_the_write(void **)
 {
-    (void)state;
     scene_open(KIND_STORE);
     commit(ORDERS, A, 1);
     replicate(B, 1);
@@ -278,9 +264,8 @@ static void a_master_is_preferred_and_then_the_store_that_took_the_write(void **
     assert_int_equal(get_life(1).service, A);
 }
 
-static void the_search_passes_cycles_and_dead_ends(void **state)
+static void the_search_passes_cycles_and_dead_ends(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 1);
     replicate(B, 1);
@@ -292,9 +277,8 @@ static void the_search_passes_cycles_and_dead_ends(void **state)
     assert_int_equal(get_life(1).service, B);
 }
 
-static void a_replica_defers_to_the_running_peer_with_the_most_writes(void **state)
+static void a_replica_defers_to_the_running_peer_with_the_most_writes(void **)
 {
-    (void)state;
     for (uint64_t on_b = 3; on_b <= 7; on_b += 4) {
         scene_open(KIND_STORE);
         commit(ORDERS, A, 10);
@@ -311,9 +295,8 @@ static void a_replica_defers_to_the_running_peer_with_the_most_writes(void **sta
     }
 }
 
-static void a_stopped_store_defers_only_if_it_cannot_overwrite_its_replica(void **state)
+static void a_stopped_store_defers_only_if_it_cannot_overwrite_its_replica(void **)
 {
-    (void)state;
     static const struct {
         enum kind_id kind;
         enum ledger_cause down_cause, loss_cause;
@@ -334,9 +317,8 @@ static void a_stopped_store_defers_only_if_it_cannot_overwrite_its_replica(void 
     }
 }
 
-static void a_database_replica_is_unreachable_until_the_client_switches(void **state)
+static void a_database_replica_is_unreachable_until_the_client_switches(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_MYSQL);
     commit(ORDERS, A, 5);
     replicate(B, 4);
@@ -356,9 +338,8 @@ static void a_database_replica_is_unreachable_until_the_client_switches(void **s
     assert_totals(ORDERS, 2, 0);
 }
 
-static void a_manual_switch_loses_nothing_while_the_old_master_runs(void **state)
+static void a_manual_switch_loses_nothing_while_the_old_master_runs(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 5);
     replicate(B, 3);
@@ -384,9 +365,8 @@ static void a_manual_switch_loses_nothing_while_the_old_master_runs(void **state
     assert_totals(ORDERS, 2, 0);
 }
 
-static void a_servers_switch_covers_its_users_but_no_other_writer(void **state)
+static void a_servers_switch_covers_its_users_but_no_other_writer(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(CARTS, A, 1);
     commit(SHOP, A, 1);
@@ -400,9 +380,8 @@ static void a_servers_switch_covers_its_users_but_no_other_writer(void **state)
     assert_totals(CARTS, 1, 0);
 }
 
-static void the_last_fault_is_that_of_the_old_or_the_new_master(void **state)
+static void the_last_fault_is_that_of_the_old_or_the_new_master(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 1);
     replicate(B, 1);

@@ -58,9 +58,8 @@ static void add_writers(unsigned count)
 
 /* --- Scans ------------------------------------------------------------------------------------ */
 
-static void a_scan_adds_up_all_writers_and_all_stopped_stores(void **state)
+static void a_scan_adds_up_all_writers_and_all_stopped_stores(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 10);
     commit(CARTS, A, 10);
@@ -85,9 +84,8 @@ static void a_scan_adds_up_all_writers_and_all_stopped_stores(void **state)
     assert_loss(ledger_compute_store_loss(world, SHOP), 0, 0);
 }
 
-static void a_scan_tells_many_writers_apart(void **state)
+static void a_scan_tells_many_writers_apart(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     add_writers(70);
     go_down(A);
@@ -97,9 +95,8 @@ static void a_scan_tells_many_writers_apart(void **state)
         assert_loss(ledger_compute_client_loss(world, COMPONENTS + i), i < 20, i >= 20);
 }
 
-static void a_scan_asks_only_the_responsible_store(void **state)
+static void a_scan_asks_only_the_responsible_store(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 5);
     replicate(B, 4);
@@ -117,9 +114,8 @@ static void a_scan_asks_only_the_responsible_store(void **state)
     assert_loss(ledger_compute_total_loss(world), 0, 0);
 }
 
-static void a_scan_ignores_copies_that_no_client_would_read(void **state)
+static void a_scan_ignores_copies_that_no_client_would_read(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 2);
     commit(CARTS, A, 3);
@@ -130,9 +126,8 @@ static void a_scan_ignores_copies_that_no_client_would_read(void **state)
     assert_loss(ledger_compute_total_loss(world), 1, 2);
 }
 
-static void a_running_broker_can_miss_messages_that_it_forwarded(void **state)
+static void a_running_broker_can_miss_messages_that_it_forwarded(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     commit(ORDERS, A, 10);
     hold(A, 1, 4, WRITE_AWAY);
@@ -145,9 +140,8 @@ static void a_running_broker_can_miss_messages_that_it_forwarded(void **state)
     assert_lost_at(get_current_life(2), LOST_DISK, 30);
 }
 
-static void a_crashed_database_recovers_from_its_best_replica_or_backup(void **state)
+static void a_crashed_database_recovers_from_its_best_replica_or_backup(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     commit(ORDERS, A, 4);
     commit(CARTS, A, 6);
@@ -173,9 +167,8 @@ static void a_crashed_database_recovers_from_its_best_replica_or_backup(void **s
     assert_loss(ledger_compute_total_loss(world), 8, 0);
 }
 
-static void a_stopped_replica_does_not_undo_a_dropped_table(void **state)
+static void a_stopped_replica_does_not_undo_a_dropped_table(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_MYSQL);
     commit(ORDERS, A, 5);
     commit(CARTS, C, 3);
@@ -192,9 +185,8 @@ static void a_stopped_replica_does_not_undo_a_dropped_table(void **state)
     assert_loss(ledger_compute_total_loss(world), 5, 0);
 }
 
-static void backups_are_read_only_if_they_can_help(void **state)
+static void backups_are_read_only_if_they_can_help(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     commit(ORDERS, A, 2);
     go_down(A);
@@ -205,9 +197,8 @@ static void backups_are_read_only_if_they_can_help(void **state)
     assert_int_equal(scene.scans, 0);
 }
 
-static void the_write_counter_has_exact_bounds(void **state)
+static void the_write_counter_has_exact_bounds(void **)
 {
-    (void)state;
     static struct write_counter counter;
     for (unsigned round = 0; round < 2; round++) {
         write_counter_init(&counter);
@@ -229,9 +220,8 @@ static void the_write_counter_has_exact_bounds(void **state)
 
 /* --- One write -------------------------------------------------------------------------------- */
 
-static void a_write_has_the_state_and_position_of_its_responsible_store(void **state)
+static void a_write_has_the_state_and_position_of_its_responsible_store(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 3);
     scripted_at(member_of(A), 2)->is_replaced = true;
@@ -251,9 +241,8 @@ static void a_write_has_the_state_and_position_of_its_responsible_store(void **s
     assert_lost_at(get_current_life(3), LOST_EVICTED, 10);
 }
 
-static void an_unreplicated_write_is_lost_with_the_old_master(void **state)
+static void an_unreplicated_write_is_lost_with_the_old_master(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 1);
     replicate(B, 0);
@@ -268,9 +257,8 @@ static void an_unreplicated_write_is_lost_with_the_old_master(void **state)
     assert_lost_at(get_life(1), LOST_DEMOTED, 20);
 }
 
-static void a_missing_write_is_lost_with_the_last_disk_that_held_it(void **state)
+static void a_missing_write_is_lost_with_the_last_disk_that_held_it(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(ORDERS, A, 3);
     replicate(B, 2);
@@ -291,9 +279,8 @@ static void a_missing_write_is_lost_with_the_last_disk_that_held_it(void **state
 
 /* --- The report ------------------------------------------------------------------------------- */
 
-static void the_report_has_a_row_for_each_outcome(void **state)
+static void the_report_has_a_row_for_each_outcome(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     assert_string_equal(get_report(LANGUAGE_EN), "No writes yet.\n");
     commit(ORDERS, A, 20);
@@ -325,9 +312,8 @@ static void the_report_has_a_row_for_each_outcome(void **state)
     assert_non_null(strstr(get_report(LANGUAGE_KO), " 4  프로세스 강제 종료\n"));
 }
 
-static void the_report_finds_the_cause_of_each_unreplicated_write(void **state)
+static void the_report_finds_the_cause_of_each_unreplicated_write(void **)
 {
-    (void)state;
     scene_open(KIND_STORE);
     commit(ORDERS, A, 3);
     commit(CARTS, A, 1);
@@ -347,9 +333,8 @@ static void the_report_finds_the_cause_of_each_unreplicated_write(void **state)
                       "               2  not yet replicated to the promoted replica\n");
 }
 
-static void a_backup_recovers_the_oldest_losses_first(void **state)
+static void a_backup_recovers_the_oldest_losses_first(void **)
 {
-    (void)state;
     scene_open(KIND_POSTGRES);
     commit(ORDERS, A, 9);
     go_down(A);
@@ -366,9 +351,8 @@ static void a_backup_recovers_the_oldest_losses_first(void **state)
                       "             6  acknowledged, store unavailable\n");
 }
 
-static void the_report_separates_a_clients_writes_from_those_of_its_server(void **state)
+static void the_report_separates_a_clients_writes_from_those_of_its_server(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_STORE);
     commit(SHOP, A, 4);
     commit(SHOP, B, 1);
@@ -438,9 +422,8 @@ static void assert_last_rows_are_checked(const struct world *world)
 }
 
 /* The check works in blocks of 512 rows. */
-static void the_check_finds_any_wrong_total_in_any_block(void **state)
+static void the_check_finds_any_wrong_total_in_any_block(void **)
 {
-    (void)state;
     static const unsigned writers[] = {1, 512, 513};
     for (size_t i = 0; i < sizeof writers / sizeof *writers; i++) {
         const struct world *world = scene_open(KIND_STORE);
@@ -452,9 +435,8 @@ static void the_check_finds_any_wrong_total_in_any_block(void **state)
     }
 }
 
-static void the_check_finds_a_store_that_misreports(void **state)
+static void the_check_finds_a_store_that_misreports(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     commit(ORDERS, A, 2);
     replicate(B, 0);

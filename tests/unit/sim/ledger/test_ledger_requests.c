@@ -31,9 +31,8 @@ static uint64_t apply(struct origin origin, uint32_t effect, uint32_t store)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-static void only_tracked_requests_and_writes_have_records(void **state)
+static void only_tracked_requests_and_writes_have_records(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     const uint64_t max_key = 1000000000000;
     assert_int_equal(request_last(world), 0);
@@ -87,9 +86,8 @@ static struct origin call(struct origin from, bool has_key, int64_t expected_key
     return callee;
 }
 
-static void calls_from_different_iterations_are_not_duplicates(void **state)
+static void calls_from_different_iterations_are_not_duplicates(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     struct origin origin = start_request();
     assert_int_equal(request_token_for_call(world, origin), origin.request);
@@ -106,9 +104,8 @@ static void calls_from_different_iterations_are_not_duplicates(void **state)
     assert_int_equal(request_token_for_call(world, origin), origin.request);
 }
 
-static void a_call_carries_the_key_of_its_message(void **state)
+static void a_call_carries_the_key_of_its_message(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     struct origin origin = start_request();
     origin.route = 0;
@@ -123,9 +120,8 @@ static void a_call_carries_the_key_of_its_message(void **state)
 
 /* --- Duplicates ------------------------------------------------------------------------------- */
 
-static void a_duplicate_needs_the_same_request_route_site_iteration_and_target(void **state)
+static void a_duplicate_needs_the_same_request_route_site_iteration_and_target(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     const struct origin first = start_request();
     struct origin origins[] = {first, first, first, first, start_request()};
@@ -150,9 +146,8 @@ static void a_duplicate_needs_the_same_request_route_site_iteration_and_target(v
     assert_int_equal(anomaly_pair(world, ANOMALY_DUPLICATED, 0)->b, first.request);
 }
 
-static void long_loops_find_their_duplicates_in_any_order(void **state)
+static void long_loops_find_their_duplicates_in_any_order(void **)
 {
-    (void)state;
     scene_open(KIND_POSTGRES);
     static const unsigned strides[] = {1, 37, 99, 1};
     for (uint64_t i = 0; i < sizeof strides / sizeof *strides; i++) {
@@ -165,9 +160,8 @@ static void long_loops_find_their_duplicates_in_any_order(void **state)
     }
 }
 
-static void a_retry_that_replaces_a_lost_write_is_no_duplicate(void **state)
+static void a_retry_that_replaces_a_lost_write_is_no_duplicate(void **)
 {
-    (void)state;
     scene_open(KIND_POSTGRES);
     const struct origin first = start_request();
     struct origin second = first;
@@ -192,9 +186,8 @@ static void set_and_recount(uint32_t store, uint64_t write, enum ledger_state st
     request_write_recount(scene.world, write);
 }
 
-static void a_duplicate_counts_while_any_replica_has_it(void **state)
+static void a_duplicate_counts_while_any_replica_has_it(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     const struct origin origin = start_request();
     for (unsigned i = 0; i < 3; i++)
@@ -216,9 +209,8 @@ static void a_duplicate_counts_while_any_replica_has_it(void **state)
     }
 }
 
-static void a_write_that_is_taken_twice_keeps_the_later_effects_findable(void **state)
+static void a_write_that_is_taken_twice_keeps_the_later_effects_findable(void **)
 {
-    (void)state;
     scene_open(KIND_STORE);
     struct origin origin = start_request();
     origin.line = 1;
@@ -232,9 +224,8 @@ static void a_write_that_is_taken_twice_keeps_the_later_effects_findable(void **
     assert_duplicates(2, 1);
 }
 
-static void a_client_counts_its_repeated_message_only_once(void **state)
+static void a_client_counts_its_repeated_message_only_once(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     for (uint64_t round = 1; round <= 2; round++) {
         const struct origin origin = start_request();
@@ -250,17 +241,15 @@ static void a_client_counts_its_repeated_message_only_once(void **state)
     }
 }
 
-static void note_applied_request(void *user, const struct world *world,
+static void note_applied_request(void *user, const struct world *,
                                  const struct request_event *event)
 {
-    (void)world;
     assert_int_equal(event->kind, REQUEST_WRITE_APPLIED);
     text_add_u64(user, event->origin.request);
 }
 
-static void a_watch_receives_the_writes_of_its_two_requests(void **state)
+static void a_watch_receives_the_writes_of_its_two_requests(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     char seen[8] = "";
     struct request_watch watch = {1, 3, note_applied_request, &TEXT(seen)};
@@ -275,9 +264,8 @@ static void a_watch_receives_the_writes_of_its_two_requests(void **state)
 
 /* --- Anomalies -------------------------------------------------------------------------------- */
 
-static void an_anomaly_counts_for_each_component_that_it_names(void **state)
+static void an_anomaly_counts_for_each_component_that_it_names(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     static const uint32_t named[] = {0, ROUTE, SHOP, ROWS, A};
     const enum anomaly_kind kind = ANOMALY_KIND_COUNT - 1;
@@ -312,9 +300,8 @@ static void an_anomaly_counts_for_each_component_that_it_names(void **state)
     assert_int_equal(anomaly_line_mask(world, ROUTE), 1);
 }
 
-static void an_edit_clears_only_the_counters_of_the_lines(void **state)
+static void an_edit_clears_only_the_counters_of_the_lines(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     const struct anomaly anomaly = {.origin = {.route = ROUTE, .line = 2}};
     anomaly_report(world, &anomaly, 3);
@@ -355,9 +342,8 @@ static const char *list_pairs(void)
     return letters;
 }
 
-static void each_pair_is_kept_once_with_its_greatest_age(void **state)
+static void each_pair_is_kept_once_with_its_greatest_age(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     struct anomaly others[] = {stale_read('a', ROUTE, 1), stale_read('a', ROUTE, 1),
                                stale_read('a', ROUTE, 1), stale_read('a', OTHER_ROUTE, 1)};
@@ -377,9 +363,8 @@ static void each_pair_is_kept_once_with_its_greatest_age(void **state)
     assert_string_equal(list_pairs(), "acbaaaa");
 }
 
-static void a_full_list_evicts_only_within_a_route(void **state)
+static void a_full_list_evicts_only_within_a_route(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_POSTGRES);
     for (const char *request = "abcdefghijklmnopq"; *request != '\0'; request++)
         report(stale_read(*request, ROUTE, 5));
@@ -406,9 +391,8 @@ static uint64_t publish(uint32_t table, int64_t key, bool is_unconfirmed)
     return write;
 }
 
-static void a_table_finds_all_keys_as_it_grows(void **state)
+static void a_table_finds_all_keys_as_it_grows(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     assert_null(events_of(world, ROWS));
     struct event_table *events = events_find_or_create(world, ROWS);
@@ -426,9 +410,8 @@ static void a_table_finds_all_keys_as_it_grows(void **state)
     assert_int_equal(events->has_messages, 0);
 }
 
-static void rows_and_events_cancel_each_other(void **state)
+static void rows_and_events_cancel_each_other(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     events_find_or_create(world, ROUTE);
     struct event_table *events = events_find_or_create(world, ROWS);
@@ -453,9 +436,8 @@ static void rows_and_events_cancel_each_other(void **state)
     assert_int_equal(anomaly_count(world, 0, ANOMALY_DUPLICATE_EVENT), 0);
 }
 
-static void an_unconfirmed_message_counts_once_the_broker_reads_it(void **state)
+static void an_unconfirmed_message_counts_once_the_broker_reads_it(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     const uint64_t write = publish(ROWS, 7, true);
     const struct event_key *key = events_find(world, events_of(world, ROWS), 7);
@@ -468,9 +450,8 @@ static void an_unconfirmed_message_counts_once_the_broker_reads_it(void **state)
     assert_int_equal(key->time_ns, 10);
 }
 
-static void a_second_message_with_a_key_is_a_duplicate_event(void **state)
+static void a_second_message_with_a_key_is_a_duplicate_event(void **)
 {
-    (void)state;
     struct world *world = scene_open(KIND_RABBITMQ);
     events_update_message(world, publish(ROWS, 7, false), true, true);
     events_update_message(world, publish(ROWS, 7, false), true, true);
@@ -512,9 +493,8 @@ static void use_every_table(struct world *world)
 
 /* The world stops only after the current event, so the ledger must survive any failed allocation.
  */
-static void a_failed_allocation_marks_the_region_as_full(void **state)
+static void a_failed_allocation_marks_the_region_as_full(void **)
 {
-    (void)state;
     unsigned failures = 0;
     for (bool is_full = true; is_full; failures += is_full) {
         struct world *world = scene_open(KIND_SERVER);

@@ -13,9 +13,8 @@
 
 /* --- Redis ------------------------------------------------------------------------------------ */
 
-static void redis_loses_the_writes_that_are_not_in_its_files(void **state)
+static void redis_loses_the_writes_that_are_not_in_its_files(void **)
 {
-    (void)state;
     enum survivors { NOTHING, SNAPSHOT, EVERYTHING };
     static const struct {
         const char *settings, *fault, *recovery;
@@ -55,9 +54,8 @@ static void redis_loses_the_writes_that_are_not_in_its_files(void **state)
     }
 }
 
-static void the_report_names_the_causes_before_the_restart(void **state)
+static void the_report_names_the_causes_before_the_restart(void **)
 {
-    (void)state;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
     const int64_t saved = run_write_load_for_ms(world, 1000);
     plain_say(world, "tell db BGSAVE");
@@ -77,9 +75,8 @@ static void the_report_names_the_causes_before_the_restart(void **state)
     plain_close(world);
 }
 
-static void a_lost_write_records_the_time_and_cause_of_its_fault(void **state)
+static void a_lost_write_records_the_time_and_cause_of_its_fault(void **)
 {
-    (void)state;
     struct ledger_life write_state;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
     run_write_load_for_ms(world, 1000);
@@ -101,9 +98,8 @@ static void a_lost_write_records_the_time_and_cause_of_its_fault(void **state)
     plain_close(world);
 }
 
-static void a_removed_store_loses_everything(void **state)
+static void a_removed_store_loses_everything(void **)
 {
-    (void)state;
     struct world *world =
         open_loss_world("add store db on a appendonly=yes; add store other on b;" ORDERS("to=db"));
     plain_say(world, "set orders op=set");
@@ -132,9 +128,8 @@ static int64_t open_lagging_replica(struct world **world, const char *commands, 
     "add store db on a save=; add store copy on b save= appendonly=yes replicaof=db;" ORDERS(      \
         "to=db op=set")
 
-static void a_redis_replica_keeps_its_writes_in_any_state(void **state)
+static void a_redis_replica_keeps_its_writes_in_any_state(void **)
 {
-    (void)state;
     static const char *const faults[] = {"kill db", "power-cut a", "destroy a"};
     static const char *const replica_faults[] = {"", "pause copy", "cut app b", "kill copy",
                                                  "power-cut b"};
@@ -152,9 +147,8 @@ static void a_redis_replica_keeps_its_writes_in_any_state(void **state)
         }
 }
 
-static void a_stopped_replica_without_files_keeps_only_its_first_sync(void **state)
+static void a_stopped_replica_without_files_keeps_only_its_first_sync(void **)
 {
-    (void)state;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
     const int64_t synced = run_write_load_for_ms(world, 1000);
     plain_say(world, "add store copy on b save= replicaof=db");
@@ -169,9 +163,8 @@ static void a_stopped_replica_without_files_keeps_only_its_first_sync(void **sta
     plain_close(world);
 }
 
-static void a_paused_replica_keeps_what_its_socket_has_received(void **state)
+static void a_paused_replica_keeps_what_its_socket_has_received(void **)
 {
-    (void)state;
     struct world *world = open_loss_world(REDIS_PAIR);
     run_more_ms(world, 8000);
     plain_say(world, "pause copy");
@@ -187,9 +180,8 @@ static void a_paused_replica_keeps_what_its_socket_has_received(void **state)
     plain_close(world);
 }
 
-static void a_sentinel_failover_confirms_the_loss(void **state)
+static void a_sentinel_failover_confirms_the_loss(void **)
 {
-    (void)state;
     struct world *world;
     int64_t replicated;
     const int64_t total = open_lagging_replica(
@@ -206,9 +198,8 @@ static void a_sentinel_failover_confirms_the_loss(void **state)
     plain_close(world);
 }
 
-static void a_cluster_loses_only_the_shard_without_a_node(void **state)
+static void a_cluster_loses_only_the_shard_without_a_node(void **)
 {
-    (void)state;
     struct world *world = open_loss_world(
         "add store n1 on a save= cluster-enabled=yes; add store n2 on b save= cluster-enabled=yes;"
         "add store n3 on c save= cluster-enabled=yes; cluster create n1,n2,n3;" ORDERS(
@@ -224,9 +215,8 @@ static void a_cluster_loses_only_the_shard_without_a_node(void **state)
     plain_close(world);
 }
 
-static void writes_through_a_server_count_for_both_but_once_in_the_world(void **state)
+static void writes_through_a_server_count_for_both_but_once_in_the_world(void **)
 {
-    (void)state;
     static const char *const servers[] = {
         "add server web on b calls=db calls_op=set;" ORDERS("to=web op=http"),
         "route save \"set db order:user = 1\"; add server web on b;" ORDERS("to=web route=save")};
@@ -252,9 +242,8 @@ static void writes_through_a_server_count_for_both_but_once_in_the_world(void **
 
 static const char *const databases[] = {"postgres", "mysql", "mariadb"};
 
-static void a_database_loses_its_commits_only_with_its_disk(void **state)
+static void a_database_loses_its_commits_only_with_its_disk(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof databases / sizeof *databases; i++) {
         char line[200];
         snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
@@ -271,9 +260,8 @@ static void a_database_loses_its_commits_only_with_its_disk(void **state)
     }
 }
 
-static void a_database_replica_keeps_its_writes_in_any_state(void **state)
+static void a_database_replica_keeps_its_writes_in_any_state(void **)
 {
-    (void)state;
     static const char *const faults[] = {"", "pause copy", "kill copy", "power-cut b"};
     for (size_t i = 0; i < sizeof databases / sizeof *databases; i++)
         for (size_t k = 0; k < sizeof faults / sizeof *faults; k++) {
@@ -296,9 +284,8 @@ static void a_database_replica_keeps_its_writes_in_any_state(void **state)
         }
 }
 
-static void a_dump_on_another_host_keeps_its_writes(void **state)
+static void a_dump_on_another_host_keeps_its_writes(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof databases / sizeof *databases; i++) {
         char line[200];
         snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
@@ -324,9 +311,8 @@ static void a_dump_on_another_host_keeps_its_writes(void **state)
     }
 }
 
-static void archived_wal_extends_a_base_backup(void **state)
+static void archived_wal_extends_a_base_backup(void **)
 {
-    (void)state;
     struct world *world = open_loss_world(
         "add postgres db on a archive_mode=on archive_to=c archive_timeout=5s;" ORDERS(
             "to=db op=insert"));
@@ -345,9 +331,8 @@ static void archived_wal_extends_a_base_backup(void **state)
 
 /* --- Brokers ---------------------------------------------------------------------------------- */
 
-static void a_durable_queue_loses_its_messages_only_with_its_disk(void **state)
+static void a_durable_queue_loses_its_messages_only_with_its_disk(void **)
 {
-    (void)state;
     struct world *world = open_loss_world(
         "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"));
     const int64_t persistent = run_write_load_for_ms(world, 1000);
@@ -366,9 +351,8 @@ static void a_durable_queue_loses_its_messages_only_with_its_disk(void **state)
     plain_close(world);
 }
 
-static void processed_messages_are_not_lost_with_the_broker(void **state)
+static void processed_messages_are_not_lost_with_the_broker(void **)
 {
-    (void)state;
     static const char *const brokers[] = {
         "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"),
         "add kafka db on a;" ORDERS("to=db op=produce acks=all")};
@@ -387,9 +371,8 @@ static void processed_messages_are_not_lost_with_the_broker(void **state)
     }
 }
 
-static void replicated_messages_survive_until_the_last_disk(void **state)
+static void replicated_messages_survive_until_the_last_disk(void **)
 {
-    (void)state;
     static const char *const clusters[] = {
         "add rabbitmq db on a type=quorum; add rabbitmq n2 on b join=db;"
         "add rabbitmq n3 on c join=db;" ORDERS("to=db op=publish persistent=yes confirms=yes"),
@@ -415,9 +398,8 @@ static void replicated_messages_survive_until_the_last_disk(void **state)
     }
 }
 
-static void a_single_kafka_broker_loses_its_page_cache_in_a_power_cut(void **state)
+static void a_single_kafka_broker_loses_its_page_cache_in_a_power_cut(void **)
 {
-    (void)state;
     struct world *world = open_loss_world("add kafka db on a;" ORDERS("to=db op=produce acks=1"));
     run_more_ms(world, 5000);
     const int64_t flushed = run_write_load_for_ms(world, 1000);
@@ -433,9 +415,8 @@ static void a_single_kafka_broker_loses_its_page_cache_in_a_power_cut(void **sta
     plain_close(world);
 }
 
-static void the_write_counter_counts_each_write_in_exactly_one_pass(void **state)
+static void the_write_counter_counts_each_write_in_exactly_one_pass(void **)
 {
-    (void)state;
     static const uint64_t writes[] = {100000, 7, 7 + WRITE_COUNTER_RANGE, 100000, 7, 100000};
     static struct write_counter counter;
     unsigned counts[sizeof writes / sizeof *writes] = {0};

@@ -178,29 +178,25 @@ static void check_random_fault_histories(const struct store_type *type)
     plain_close(copy);
 }
 
-static void the_restart_of_redis_confirms_the_loss(void **state)
+static void the_restart_of_redis_confirms_the_loss(void **)
 {
-    (void)state;
     check_random_fault_histories(
         &(struct store_type){redis_settings, redis_loads, redis_events, false});
 }
 
-static void the_restart_of_a_database_confirms_the_loss(void **state)
+static void the_restart_of_a_database_confirms_the_loss(void **)
 {
-    (void)state;
     check_random_fault_histories(&(struct store_type){sql_settings, sql_loads, pauses, false});
 }
 
-static void the_restart_of_rabbitmq_confirms_the_loss(void **state)
+static void the_restart_of_rabbitmq_confirms_the_loss(void **)
 {
-    (void)state;
     check_random_fault_histories(
         &(struct store_type){rabbitmq_settings, rabbitmq_loads, pauses, true});
 }
 
-static void the_restart_of_kafka_confirms_the_loss(void **state)
+static void the_restart_of_kafka_confirms_the_loss(void **)
 {
-    (void)state;
     check_random_fault_histories(&(struct store_type){kafka_settings, kafka_loads, pauses, true});
 }
 

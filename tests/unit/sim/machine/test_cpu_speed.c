@@ -48,14 +48,13 @@ static struct work_done measure_one_second(const char *server_command, const cha
     return result;
 }
 
-static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
+static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **)
 {
     static const char *const rows[][3] = {
         {"add store it on host save=\"\"", "add client users on app-1 to=it op=get rate=500/s",
          "add client users on app-1 to=it op=get rate=max connections=20"},
         {"add server it on host service=1ms", "add client users on app-1 to=it op=http rate=50/s",
          "add client users on app-1 to=it op=http rate=max connections=4"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct work_done light = measure_one_second(rows[i][0], rows[i][1], 100);
         struct work_done saturated = measure_one_second(rows[i][0], rows[i][2], 100);
@@ -67,9 +66,8 @@ static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
     }
 }
 
-static void the_cpu_metric_follows_a_change(void **state)
+static void the_cpu_metric_follows_a_change(void **)
 {
-    (void)state;
     struct world *world = plain_open();
     plain_say(world, "machine web-1 cores=1");
     plain_say(world, "machine app-1");
@@ -88,9 +86,8 @@ static void the_cpu_metric_follows_a_change(void **state)
 }
 
 /* A command takes 1.2 µs at full speed. */
-static void commandstats_keep_the_time_of_each_speed(void **state)
+static void commandstats_keep_the_time_of_each_speed(void **)
 {
-    (void)state;
     struct world *world = external_app_world("save=\"\"");
     set_cpu_speed(world, "redis-1", 50);
     write_some(world, "first", "100", 100, "op=set");
@@ -107,9 +104,8 @@ static void commandstats_keep_the_time_of_each_speed(void **state)
     plain_close(world);
 }
 
-static void slowlog_reports_the_time_at_the_current_speed(void **state)
+static void slowlog_reports_the_time_at_the_current_speed(void **)
 {
-    (void)state;
     struct world *world = external_app_world("save=\"\" slowlog-log-slower-than=15");
     write_some(world, "first", "100", 5, "op=set");
     assert_app_reply(world, 1, "GET a", "$-1\r\n");
@@ -122,11 +118,10 @@ static void slowlog_reports_the_time_at_the_current_speed(void **state)
     plain_close(world);
 }
 
-static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
+static void a_fork_follows_the_speed_and_a_sleep_does_not(void **)
 {
     static const unsigned speeds[] = {100, 25, 230};
     int64_t baseline_us = 0;
-    (void)state;
     for (size_t i = 0; i < sizeof speeds / sizeof *speeds; i++) {
         struct world *world = external_app_world("save=\"\" enable-debug-command=yes");
         set_cpu_speed(world, "redis-1", speeds[i]);
@@ -145,12 +140,11 @@ static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
     }
 }
 
-static void speeds_out_of_range_are_refused(void **state)
+static void speeds_out_of_range_are_refused(void **)
 {
     static const char *const lines[] = {"set redis-1 cpu-speed=0%", "set redis-1 cpu-speed=0.5%",
                                         "set redis-1 cpu-speed=1001%", "set redis-1 cpu-speed=-5%",
                                         "machine other cpu-speed=fast"};
-    (void)state;
     struct world *world = store_world("");
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         assert_int_not_equal(plain_try(world, lines[i]).id, ERROR_NONE);

@@ -84,9 +84,8 @@ static void a_write_waits_once_for_each_fsync(void **state)
     assert_blocks_once_per_fsync(7, 8, 1000 * MS_NS);
 }
 
-static void a_slow_flush_blocks_no_write(void **state)
+static void a_slow_flush_blocks_no_write(void **)
 {
-    (void)state;
     probe_run("fsync=1500ms", "flush=100%");
     assert_in_range(probe.fsyncs, 14, 19);
     assert_int_equal(probe.blocked, 0);

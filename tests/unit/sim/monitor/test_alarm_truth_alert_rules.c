@@ -64,9 +64,8 @@ static const struct rule_spec up_rules[] = {
 enum { UP_RULE_COUNT = sizeof up_rules / sizeof *up_rules };
 
 /* "alarm.for.1", "alarm.for.resolve.1", "alarm.flap.1"; the first scrape fails at 360 s. */
-static void the_for_clause_counts_whole_evaluations(void **state)
+static void the_for_clause_counts_whole_evaluations(void **)
 {
-    (void)state;
     enum { STEADY, ONE_GOOD, GAP, STALE_ONE, FIXED, FLAPPING, CASES };
     static const uint64_t first[UP_RULE_COUNT][CASES] = {
         {0, 0, 0, 0, 0, 0},       {30, 75, 30, 75, 30, 30},
@@ -96,9 +95,8 @@ static void the_for_clause_counts_whole_evaluations(void **state)
 }
 
 /* "alarm.stale.3": an alert on a value resolves when its machine dies. */
-static void a_threshold_resolves_when_its_machine_dies(void **state)
+static void a_threshold_resolves_when_its_machine_dies(void **)
 {
-    (void)state;
     fill_series("c0.connections", "95x12 stale");
     fill_series("c0.up", "1x12 0x20");
     struct firings high = evaluate_rule(&(struct rule_spec){"connections > 90", 30, 0}, 0, 480, 15);
@@ -109,9 +107,8 @@ static void a_threshold_resolves_when_its_machine_dies(void **state)
 }
 
 /* "alarm.stale.4": with a scrape every 6 minutes, `for: 10m` never fires. */
-static void an_alert_never_fires_with_a_scrape_every_six_minutes(void **state)
+static void an_alert_never_fires_with_a_scrape_every_six_minutes(void **)
 {
-    (void)state;
     fill_bucket("c0.up", 0, "0x10", 360 * SECOND_NS);
     fill_bucket("c1.up", 0, "0x12", 300 * SECOND_NS);
     struct firings firings = evaluate_rule(&(struct rule_spec){"up == 0", 600, 0}, 0, 3590, 15);
@@ -120,9 +117,8 @@ static void an_alert_never_fires_with_a_scrape_every_six_minutes(void **state)
 }
 
 /* "alarm.errors-short.1": all requests fail for 2, 3, 4, 5 and 10 s. */
-static void an_outage_above_the_threshold_share_of_the_window_fires(void **state)
+static void an_outage_above_the_threshold_share_of_the_window_fires(void **)
 {
-    (void)state;
     static const struct rule_spec errors = {"rate(refused[1m]) / rate(sent[1m]) > 0.05", 30, 0};
     static const unsigned seconds[] = {2, 3, 4, 5, 10};
     for (unsigned i = 0; i < 5; i++) {
@@ -179,9 +175,8 @@ static void assert_fires_after(const struct firings *firings, unsigned client, u
 
 /* "alarm.burn-rate.1", "alarm.burn-rate.2": error rates of 100, 50, 10, 2, 1 and 0.5%, and 100%
  * for 10 min. */
-static void burn_rate_alerts_fire_at_the_measured_times(void **state)
+static void burn_rate_alerts_fire_at_the_measured_times(void **)
 {
-    (void)state;
     static const uint64_t fast_s[] = {60, 105, 525, 2595, NEVER, NEVER, 60};
     static const uint64_t slow_s[] = {135, 270, 1305, 6495, 12975, NEVER, 135};
     static const uint64_t threshold_s[] = {150, 165, 285, NEVER, NEVER, NEVER, 150};
@@ -209,9 +204,8 @@ static void burn_rate_alerts_fire_at_the_measured_times(void **state)
 }
 
 /* "alarm.burn-rate.3": a system runs for 10 minutes and then has 1% errors. */
-static void a_recently_started_system_pages_sooner(void **state)
+static void a_recently_started_system_pages_sooner(void **)
 {
-    (void)state;
     fill_series("c0.sent", "0+1500x200");
     fill_series("c0.refused", "0x40 15+15x150");
     struct firings fast_firings = evaluate_rule(&fast_burn, 0, 3000, 15),

@@ -60,9 +60,8 @@ static const struct story scenarios[] = {
      340},
 };
 
-static void alertmanager_notifies_on_its_ticks(void **unused)
+static void alertmanager_notifies_on_its_ticks(void **)
 {
-    (void)unused;
     for (unsigned i = 0; i < sizeof scenarios / sizeof scenarios[0]; i++) {
         const struct story *scenario = &scenarios[i];
         struct world *world = open_monitored_servers(7, 2, scenario->monitor);
@@ -95,9 +94,8 @@ static void alertmanager_notifies_on_its_ticks(void **unused)
 
 /* The alert storm of "alarm.am.group.1": one message covers all alerts, and a late alert waits
  * for the next message. */
-static void an_alert_storm_produces_one_message(void **unused)
+static void an_alert_storm_produces_one_message(void **)
 {
-    (void)unused;
     struct world *world = open_servers(8, FAST_SETTINGS);
     plain_say(world, "alert down \"up == 0\"");
     plain_run_ms(world, 1000);
@@ -118,9 +116,8 @@ static void an_alert_storm_produces_one_message(void **unused)
 /* Alertmanager also sends a message when one alert of a group resolves while others fire, and
  * its status is then firing (template.Data). Only a message in which all alerts are resolved is
  * not a page. */
-static void a_message_is_a_page_while_any_of_its_alerts_fires(void **unused)
+static void a_message_is_a_page_while_any_of_its_alerts_fires(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_servers(13, 3, FAST_SETTINGS " repeat_interval=1h");
     plain_say(world, "alert down \"up == 0\"");
     plain_run_ms(world, 1000);
@@ -145,9 +142,8 @@ static void a_message_is_a_page_while_any_of_its_alerts_fires(void **unused)
 
 /* "alarm.am.repeat.1": if repeat_interval is an exact multiple of group_interval, a repeat comes
  * on either that tick or the next. */
-static void an_exact_repeat_interval_falls_on_either_tick(void **unused)
+static void an_exact_repeat_interval_falls_on_either_tick(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_servers(9, 2, FAST_SETTINGS " repeat_interval=10s");
     unsigned gaps_of_10s = 0, gaps_of_15s = 0;
     plain_say(world, "alert down \"up == 0\"");

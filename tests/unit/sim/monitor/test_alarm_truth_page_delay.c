@@ -31,9 +31,8 @@ static void assert_page_delay(const char *fault, double min_s, double max_s)
     close_servers(world);
 }
 
-static void the_page_delay_is_the_sum_of_its_stages(void **unused)
+static void the_page_delay_is_the_sum_of_its_stages(void **)
 {
-    (void)unused;
     assert_page_delay("kill", 40, 70.1);
     assert_page_delay("pause", 50, 80.1);
 }
@@ -55,9 +54,8 @@ static unsigned failed_scrapes(struct world *world, unsigned server)
 
 /* "alarm.scrape-short.1": the fraction of outages that are noticed is the outage's length
  * divided by the scrape interval. */
-static void a_short_outage_is_seen_by_only_some_scrapes(void **unused)
+static void a_short_outage_is_seen_by_only_some_scrapes(void **)
 {
-    (void)unused;
     static const struct {
         unsigned outage_s, min, max; /* Out of 20, expect 1/3, 2/3 or all. */
     } rows[] = {{5, 2, 12}, {10, 8, 18}, {20, 20, 20}};
@@ -100,9 +98,8 @@ static bool is_up(struct world *world)
 }
 
 /* "alarm.scrape-timeout.1": the timeout is 10 s, or the interval if that is shorter. */
-static void a_scrape_waits_ten_seconds_or_its_interval(void **unused)
+static void a_scrape_waits_ten_seconds_or_its_interval(void **)
 {
-    (void)unused;
     for (unsigned interval_s = 5; interval_s <= 15; interval_s += 10) {
         uint64_t timeout_ms = interval_s == 5 ? 5000 : 10000;
         char line[40];
@@ -121,9 +118,8 @@ static void a_scrape_waits_ten_seconds_or_its_interval(void **unused)
 }
 
 /* "alarm.up.causes.1": a response after 9 s succeeds, and one after 11 s fails. */
-static void a_late_response_fails_the_scrape(void **unused)
+static void a_late_response_fails_the_scrape(void **)
 {
-    (void)unused;
     for (unsigned paused_s = 9; paused_s <= 11; paused_s += 2) {
         struct world *world = open_monitored_servers(4, 2, "");
         plain_run_ms(world, 40000);
@@ -141,9 +137,8 @@ static void a_late_response_fails_the_scrape(void **unused)
 
 /* "alarm.stale.1": a removed component's series remain until its next scrape would have
  * happened. */
-static void a_removed_component_goes_stale_at_its_next_scrape(void **unused)
+static void a_removed_component_goes_stale_at_its_next_scrape(void **)
 {
-    (void)unused;
     struct world *world = open_servers(10, "evaluation_interval=1s");
     plain_say(world, "alert gone \"count(up) < 23\"");
     plain_run_ms(world, 40000);
@@ -157,9 +152,8 @@ static void a_removed_component_goes_stale_at_its_next_scrape(void **unused)
 }
 
 /* "alarm.resolve-time.1": resolving takes a scrape, an evaluation and the next tick. */
-static void a_resolution_is_notified_at_a_tick(void **unused)
+static void a_resolution_is_notified_at_a_tick(void **)
 {
-    (void)unused;
     for (unsigned seed = 1; seed <= 4; seed++) {
         struct world *world = open_monitored_servers(seed, 2, "group_interval=20s");
         plain_say(world, "alert down \"s0.up == 0\"");
@@ -178,9 +172,8 @@ static void a_resolution_is_notified_at_a_tick(void **unused)
 
 /* "alarm.monitor-dies.1": an alert that is no longer resent is reported as resolved, although
  * the fault persists. */
-static void alerts_resolve_when_prometheus_dies(void **unused)
+static void alerts_resolve_when_prometheus_dies(void **)
 {
-    (void)unused;
     struct world *world = open_servers(5, "group_interval=20s");
     plain_say(world, "alert down \"up == 0\" for=30s");
     plain_run_ms(world, 20000);
@@ -196,9 +189,8 @@ static void alerts_resolve_when_prometheus_dies(void **unused)
 }
 
 /* "alarm.for.restart.1": `for` starts over after a restart, unless it is 10 minutes or more. */
-static void a_restart_resets_a_short_for_clause(void **unused)
+static void a_restart_resets_a_short_for_clause(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_servers(6, 2, "scrape_interval=5s evaluation_interval=1s");
     plain_say(world, "alert short \"s0.up == 0\" for=20s");
     plain_say(world, "alert long \"s0.up == 0\" for=20min");
@@ -228,9 +220,8 @@ static double query_value(struct world *world, const char *expression)
 }
 
 /* The lab's metrics continue across a restart, but an exporter's counters start again at 0. */
-static void a_restarted_process_counts_from_0(void **unused)
+static void a_restarted_process_counts_from_0(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_servers(11, 2, "scrape_interval=1s");
     struct value value;
     uint64_t at_ns;
@@ -254,9 +245,8 @@ static void a_restarted_process_counts_from_0(void **unused)
 
 /* "alarm.quantile.buckets.1" in a full world: latencies of 0.11, 1.1 and 11 s give a p99 of
  * 0.2485, 2.485 and 10 s. */
-static void slow_responses_have_the_quantile_of_their_bucket(void **unused)
+static void slow_responses_have_the_quantile_of_their_bucket(void **)
 {
-    (void)unused;
     static const struct {
         const char *wait, *query;
         double quantile_s;

@@ -20,9 +20,8 @@ static int setup_servers(void **state)
 }
 
 /* "alarm.stale.2", with a scrape every 20 s. */
-static void the_last_sample_stays_valid_for_five_minutes(void **state)
+static void the_last_sample_stays_valid_for_five_minutes(void **)
 {
-    (void)state;
     fill_bucket("s.keys", 0, "1x3", 20 * SECOND_NS);
     fill_bucket("s.expires", 0, "1x3 stale", 20 * SECOND_NS);
     assert_query_value("s.keys", 360, 1);
@@ -45,9 +44,8 @@ static double rounded(double value)
 }
 
 /* "alarm.rate.extrapolate.1" */
-static void one_event_is_extrapolated_to_at_most_one_and_a_third(void **state)
+static void one_event_is_extrapolated_to_at_most_one_and_a_third(void **)
 {
-    (void)state;
     static const double from_zero[] = {0.0,      1.0,      1.022222, 1.044444, 1.066667, 1.088889,
                                        1.111111, 1.133333, 1.155556, 1.177778, 1.2,      1.222222,
                                        1.244444, 1.266667, 1.288889, 1.311111};
@@ -74,9 +72,8 @@ static void one_event_is_extrapolated_to_at_most_one_and_a_third(void **state)
 }
 
 /* "alarm.rate.first-event.1": the first event of a series that did not exist is not seen. */
-static void a_series_that_starts_at_one_shows_no_increase(void **state)
+static void a_series_that_starts_at_one_shows_no_increase(void **)
 {
-    (void)state;
     double min = 99, max = 0;
     fill_series("c0.sent", "_x21 1x19");
     fill_series("c1.sent", "_x21 1 2x18");
@@ -90,9 +87,8 @@ static void a_series_that_starts_at_one_shows_no_increase(void **state)
 }
 
 /* "alarm.rate.reset.1" */
-static void increments_just_before_a_counter_reset_are_lost(void **state)
+static void increments_just_before_a_counter_reset_are_lost(void **)
 {
-    (void)state;
     fill_series("c0.sent", "0+150x20 100+150x19");
     fill_series("c1.sent", "0x19 20 30x19");
     assert_true(rounded(single_value("increase(c0.sent[1m])", 360)) == 550);
@@ -100,9 +96,8 @@ static void increments_just_before_a_counter_reset_are_lost(void **state)
 }
 
 /* "alarm.rate.window.1": counts how many of 15 phases give a result. */
-static void a_rate_needs_two_samples(void **state)
+static void a_rate_needs_two_samples(void **)
 {
-    (void)state;
     static const struct {
         const char *steady, *missing;
         unsigned phases, empty_results;
@@ -127,9 +122,8 @@ static void a_rate_needs_two_samples(void **state)
 }
 
 /* "alarm.absent.1" */
-static void a_comparison_with_an_absent_series_is_empty(void **state)
+static void a_comparison_with_an_absent_series_is_empty(void **)
 {
-    (void)state;
     fill_series("v0.up", "1x8 0x40");
     fill_series("v1.up", "1x8 stale");
     fill_series("v2.up", "1x8 _x40");
@@ -146,9 +140,8 @@ static void a_comparison_with_an_absent_series_is_empty(void **state)
 }
 
 /* "alarm.no-traffic.1" */
-static void an_error_ratio_without_requests_does_not_fire(void **state)
+static void an_error_ratio_without_requests_does_not_fire(void **)
 {
-    (void)state;
     static const char errors[] = "rate(c0.refused[5m]) / rate(c0.sent[5m])";
     fill_series("c0.sent", "1000x80");
     fill_series("c0.refused", "10x80");
@@ -176,9 +169,8 @@ static void fill_histogram(const char *metric, uint64_t latency_ns, unsigned tot
 }
 
 /* "alarm.quantile.buckets.1" */
-static void a_quantile_is_only_as_precise_as_its_bucket(void **state)
+static void a_quantile_is_only_as_precise_as_its_bucket(void **)
 {
-    (void)state;
     static const struct {
         uint64_t ns;
         unsigned slow; /* out of 100,000 */
@@ -208,9 +200,8 @@ static void a_quantile_is_only_as_precise_as_its_bucket(void **state)
 
 /* "alarm.average.one-of-ten.1": nine servers respond in 8 ms and one in 3 s, with 10,000
  * requests each. */
-static void an_average_hides_one_slow_server_in_ten(void **state)
+static void an_average_hides_one_slow_server_in_ten(void **)
 {
-    (void)state;
     char metric[32];
     for (unsigned i = 0; i < 10; i++) {
         snprintf(metric, sizeof metric, "v%u.latency_bucket", i);

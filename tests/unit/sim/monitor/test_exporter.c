@@ -26,9 +26,8 @@ static struct scrape_result scrape(const char *redis_parameters)
     return scrape_result;
 }
 
-static void more_metrics_do_not_make_the_page_larger(void **state)
+static void more_metrics_do_not_make_the_page_larger(void **)
 {
-    (void)state;
     struct scrape_result plain = scrape(""), with_restarts = scrape("restart=always");
     assert_true(with_restarts.value_count > plain.value_count);
     assert_true(plain.bytes > 2 * HTTP_METRICS_BYTES);

@@ -37,9 +37,8 @@ static uint64_t effective_setting(struct world *world, const char *parameter)
     return parameter_get(world, id, (unsigned)parameter_find(component_kind(world, id), parameter));
 }
 
-static void a_timeout_above_the_interval_is_refused(void **unused)
+static void a_timeout_above_the_interval_is_refused(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_world("");
     /* The timeout was not set explicitly, so it is shortened. */
     plain_say(world, "set prom scrape_interval=6s");
@@ -61,9 +60,8 @@ static void a_timeout_above_the_interval_is_refused(void **unused)
 }
 
 /* Two settings in one command are validated together. */
-static void a_command_is_validated_only_after_all_its_settings(void **unused)
+static void a_command_is_validated_only_after_all_its_settings(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_world("scrape_interval=20s scrape_timeout=10s");
     plain_say(world, "set prom scrape_interval=5s scrape_timeout=4s");
     run_more_ms(world, 100);
@@ -73,9 +71,8 @@ static void a_command_is_validated_only_after_all_its_settings(void **unused)
     plain_close(world);
 }
 
-static void prometheus_does_not_start_with_invalid_settings(void **unused)
+static void prometheus_does_not_start_with_invalid_settings(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_world("scrape_interval=5s scrape_timeout=10s");
     assert_false(is_up(world));
     assert_true(log_contains(world, "msg=\"Error loading config (--config.file=prometheus.yml)\""));
@@ -87,7 +84,7 @@ static void prometheus_does_not_start_with_invalid_settings(void **unused)
     plain_close(world);
 }
 
-static void alertmanager_rejects_its_settings_independently(void **unused)
+static void alertmanager_rejects_its_settings_independently(void **)
 {
     static const struct {
         const char *setting, *error;
@@ -96,7 +93,6 @@ static void alertmanager_rejects_its_settings_independently(void **unused)
         {"repeat_interval=1h group_by=name,alertname,name", "duplicated label \\\"name\\\""},
         {"group_by=...,name", "cannot have wildcard group_by (`...`) and other"},
     };
-    (void)unused;
     struct world *world = open_monitored_world("group_wait=0s");
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
@@ -123,9 +119,8 @@ static void alertmanager_rejects_its_settings_independently(void **unused)
 }
 
 /* As without a group_by line: the second alert waits for group_interval. */
-static void an_empty_group_by_makes_one_group(void **unused)
+static void an_empty_group_by_makes_one_group(void **)
 {
-    (void)unused;
     struct world *world = open_monitored_world("group_by=\"\" group_wait=5s group_interval=2min");
     plain_say(world, "alert full \"redis-1.up == 0\"");
     plain_say(world, "kill cache");

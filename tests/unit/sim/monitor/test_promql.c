@@ -13,9 +13,8 @@ static int open_shop(void **state)
     return 0;
 }
 
-static void a_selector_returns_the_newest_sample_within_five_minutes(void **state)
+static void a_selector_returns_the_newest_sample_within_five_minutes(void **)
 {
-    (void)state;
     fill_series("cache.keys", "7x4");
     fill_series("cache-2.keys", "1+1x3 stale");
     assert_query_value("cache.keys", 0, 7);
@@ -30,9 +29,8 @@ static void a_selector_returns_the_newest_sample_within_five_minutes(void **stat
     assert_query_value("keys{name='cache-2'}", 30, 3);
 }
 
-static void series_of_different_components_can_be_combined(void **state)
+static void series_of_different_components_can_be_combined(void **)
 {
-    (void)state;
     fill_series("cache.keys", "10x4");
     fill_series("cache-2.keys", "4x4");
     fill_series("users.sent", "2x4");
@@ -55,9 +53,8 @@ static void series_of_different_components_can_be_combined(void **state)
     assert_query_value("4 < cache.keys", 0, 10);
 }
 
-static void set_operators_combine_conditions(void **state)
+static void set_operators_combine_conditions(void **)
 {
-    (void)state;
     fill_series("cache.up", "1x2 0x4");
     fill_series("cache-2.up", "1x4 0x4");
     fill_series("users.up", "1x8");
@@ -81,9 +78,8 @@ static void set_operators_combine_conditions(void **state)
     assert_query_value("absent(up{name=\"cache\"})", 900, 1);
 }
 
-static void a_text_metric_can_be_compared_with_a_word(void **state)
+static void a_text_metric_can_be_compared_with_a_word(void **)
 {
-    (void)state;
     struct value value = {.unit = UNIT_CHOICE, .words = "down"};
     double number;
     int row = metric_find(catalog[KIND_STORE], "master_link_status");
@@ -94,9 +90,8 @@ static void a_text_metric_can_be_compared_with_a_word(void **state)
     assert_query_value("count(*.master_link_status != up)", 0, 1);
 }
 
-static void exporters_report_seconds_and_bytes(void **state)
+static void exporters_report_seconds_and_bytes(void **)
 {
-    (void)state;
     static const struct {
         enum unit unit;
         int64_t number;
@@ -117,9 +112,8 @@ static void exporters_report_seconds_and_bytes(void **state)
 }
 
 /* Each case has an invalid expression, its error and the error's position. */
-static void unsupported_expressions_are_rejected(void **state)
+static void unsupported_expressions_are_rejected(void **)
 {
-    (void)state;
     static const struct {
         const char *expression;
         const struct error_code *error;
@@ -174,9 +168,8 @@ static void unsupported_expressions_are_rejected(void **state)
     }
 }
 
-static void an_oversized_expression_is_rejected_at_once(void **state)
+static void an_oversized_expression_is_rejected_at_once(void **)
 {
-    (void)state;
     static const char *const tokens[] = {"(", "-", "sum(", "1+", "up or ", "up == "};
     static char expression[70000];
     struct error error;
@@ -195,9 +188,8 @@ static void an_oversized_expression_is_rejected_at_once(void **state)
 
 /* Random sequences of tokens must either be evaluated or be rejected with a position inside the
  * expression. */
-static void random_tokens_are_evaluated_or_rejected(void **state)
+static void random_tokens_are_evaluated_or_rejected(void **)
 {
-    (void)state;
     static const char *const tokens[] = {"cache.keys",
                                          "*.keys",
                                          "up",
@@ -259,9 +251,8 @@ static void random_tokens_are_evaluated_or_rejected(void **state)
     assert_in_range(accepted, 50, 2000);
 }
 
-static void numbers_are_read_exactly(void **state)
+static void numbers_are_read_exactly(void **)
 {
-    (void)state;
     static const struct {
         const char *expression;
         double number;
@@ -274,9 +265,8 @@ static void numbers_are_read_exactly(void **state)
 }
 
 /* Equal consecutive samples are stored as one run, and old samples are freed. */
-static void old_samples_are_freed(void **state)
+static void old_samples_are_freed(void **)
 {
-    (void)state;
     scraped.retention_ns = 60 * SECOND_NS;
     struct series_name keys = series_of("cache.keys", 0), up = series_of("cache.up", 0);
     uint64_t before = 0;
@@ -299,9 +289,8 @@ static void old_samples_are_freed(void **state)
         assert_true(samples_next(&cursor, &sample) && sample.at_ns == i * SECOND_NS);
 }
 
-static void a_removed_components_series_resume_when_it_returns(void **state)
+static void a_removed_components_series_resume_when_it_returns(void **)
 {
-    (void)state;
     fill_series("cache-2.keys", "0+30x8");
     fill_series("cache-2.up", "1x8");
     uint32_t target = series_of("cache-2.up", 0).target;
@@ -322,9 +311,8 @@ static void a_removed_components_series_resume_when_it_returns(void **state)
     assert_query_value("increase(cache-2.keys[1m])", 150, 5 - 180 + 240);
 }
 
-static void the_compared_value_is_available(void **state)
+static void the_compared_value_is_available(void **)
 {
-    (void)state;
     double value;
     fill_series("cache.keys", "10x4");
     fill_series("cache-2.keys", "40x4");
@@ -337,19 +325,17 @@ static void the_compared_value_is_available(void **state)
     assert_true(promql_lookback_ns("cache.keys") == LOOK_BACK_NS);
 }
 
-static const char *append_metric_name(void *user, struct text *text, const struct kind *kind,
+static const char *append_metric_name(void *, struct text *text, const struct kind *kind,
                                       unsigned metric)
 {
-    (void)user;
     text_add(text, "redis_");
     text_add(text, kind->metrics[metric].name);
     return strcmp(kind->metrics[metric].name, "keys") == 0 ? "db=\"db0\"" : NULL;
 }
 
 /* An expression is translated for a real Prometheus. */
-static void an_expression_is_translated_for_prometheus(void **state)
+static void an_expression_is_translated_for_prometheus(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {"cache.used_memory/cache-2.used_memory>0.5",
          "redis_used_memory{name=\"cache\"} / on() redis_used_memory{name=\"cache-2\"} > 0.5"},

@@ -201,9 +201,8 @@ static void generate_expression(char *expression, size_t capacity, bool is_alert
     } while (!promql_check(lab, expression, &error));
 }
 
-static const char *name_add(void *user, struct text *text, const struct kind *kind, unsigned metric)
+static const char *name_add(void *, struct text *text, const struct kind *kind, unsigned metric)
 {
-    (void)user;
     text_add(text, "lab_");
     text_add(text, kind->metrics[metric].name);
     return NULL;

@@ -12,9 +12,8 @@
 static struct world *world;
 static uint32_t a, b, c;
 
-static int open_three(void **state)
+static int open_three(void **)
 {
-    (void)state;
     world = net_open(7);
     a = net_machine(world, "a");
     b = net_machine(world, "b");
@@ -22,9 +21,8 @@ static int open_three(void **state)
     return 0;
 }
 
-static int close_world(void **state)
+static int close_world(void **)
 {
-    (void)state;
     free(world);
     return 0;
 }
@@ -47,9 +45,8 @@ static uint64_t send_packet(uint32_t from, uint32_t to, uint32_t bytes)
 }
 
 /* Two links share one card and take turns. Incoming and local packets do not wait for it. */
-static void test_all_links_share_the_card(void **state)
+static void test_all_links_share_the_card(void **)
 {
-    (void)state;
     set_card_limits(a, 100 * MBIT, 0, 0);
     assert_int_equal(send_packet(a, b, PACKET_BYTES), 120 * US_NS);
     assert_int_equal(send_packet(a, c, PACKET_BYTES), 240 * US_NS);
@@ -62,9 +59,8 @@ static void test_all_links_share_the_card(void **state)
 }
 
 /* The slower of the card and the link determines the time. Their times do not add up. */
-static void test_the_slower_of_card_and_link_decides(void **state)
+static void test_the_slower_of_card_and_link_decides(void **)
 {
-    (void)state;
     set_card_limits(a, 100 * MBIT, 0, 0);
     link_set(world, a, b, LINK_BANDWIDTH, 10 * MBIT, true);
     assert_int_equal(send_packet(a, b, PACKET_BYTES), 1200 * US_NS);
@@ -77,9 +73,8 @@ static void test_the_slower_of_card_and_link_decides(void **state)
 
 /* One packet leaves, ten wait and the others are dropped. Packets that wait for the card do not
  * fill the link's queue. */
-static void test_a_full_queue_drops_packets(void **state)
+static void test_a_full_queue_drops_packets(void **)
 {
-    (void)state;
     unsigned delivered = 0;
     parameter_put(world, a, MACHINE_NETWORK_QUEUE, 10);
     set_card_limits(a, 100 * MBIT, 0, 0);
@@ -106,9 +101,8 @@ static uint64_t flood(void)
 
 /* The baseline is 10 Mbit/s, plus a burst of 500 kB. Half a second of idle time earns 625 kB,
  * which refills all of it. */
-static void test_burst_credit_is_spent_and_refilled(void **state)
+static void test_burst_credit_is_spent_and_refilled(void **)
 {
-    (void)state;
     set_card_limits(a, 100 * MBIT, 10 * MBIT, 500000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 500000);
     assert_in_range(flood(), 1750000 - 2 * PACKET_BYTES, 1750000 + 2 * PACKET_BYTES);

@@ -48,9 +48,8 @@ static const char *windows_after(unsigned repetitions, struct ack_train train)
     return windows;
 }
 
-static void the_window_levels_off_where_the_loss_was(void **state)
+static void the_window_levels_off_where_the_loss_was(void **)
 {
-    (void)state;
     open_sender(100, 100);
     assert_int_equal(lose_segment(), 70);
     assert_string_equal(windows_after(10, one_second), "87 97 100 100 100 103 109 121 143 174");
@@ -61,18 +60,16 @@ static void the_window_levels_off_where_the_loss_was(void **state)
     assert_string_equal(windows_after(8, one_second), "127 135 137 137 137 141 148 163");
 }
 
-static void a_small_window_follows_the_curve_too(void **state)
+static void a_small_window_follows_the_curve_too(void **)
 {
-    (void)state;
     open_sender(10, 10);
     lose_segment();
     assert_string_equal(windows_after(12, (struct ack_train){5, 1, 100}),
                         "8 9 9 10 10 10 11 12 13 16 18 21");
 }
 
-static void a_window_above_the_last_loss_starts_a_new_curve(void **state)
+static void a_window_above_the_last_loss_starts_a_new_curve(void **)
 {
-    (void)state;
     open_sender(100, 100);
     lose_segment();
     windows_after(1, one_ack);
@@ -81,9 +78,8 @@ static void a_window_above_the_last_loss_starts_a_new_curve(void **state)
     assert_string_equal(windows_after(5, one_second), "95 101 106 115 139");
 }
 
-static void frequent_acks_grow_the_window_as_fast_as_reno(void **state)
+static void frequent_acks_grow_the_window_as_fast_as_reno(void **)
 {
-    (void)state;
     open_sender(20, 20);
     lose_segment();
     assert_string_equal(windows_after(8, (struct ack_train){100, 3, 1}), "22 28 33 38 42 45 49 52");
@@ -91,18 +87,16 @@ static void frequent_acks_grow_the_window_as_fast_as_reno(void **state)
     assert_string_equal(windows_after(6, (struct ack_train){20, 3, 1}), "38 38 39 39 39 40");
 }
 
-static void without_a_loss_an_increase_takes_2_to_20_acks(void **state)
+static void without_a_loss_an_increase_takes_2_to_20_acks(void **)
 {
-    (void)state;
     open_sender(50, 50);
     assert_string_equal(windows_after(8, (struct ack_train){100, 1, 10}),
                         "55 60 65 71 86 111 145 193");
     assert_string_equal(windows_after(2, (struct ack_train){1, 10, 200000}), "198 203");
 }
 
-static void only_a_loss_changes_the_rate_within_a_millisecond(void **state)
+static void only_a_loss_changes_the_rate_within_a_millisecond(void **)
 {
-    (void)state;
     open_sender(100, 100);
     lose_segment();
     windows_after(1, one_ack);
@@ -120,9 +114,8 @@ static void restart_after(uint64_t idle_ms)
 }
 
 /* See cubictcp_cwnd_event. The windows are those of a_small_window_follows_the_curve_too. */
-static void the_curve_pauses_while_the_sender_is_idle(void **state)
+static void the_curve_pauses_while_the_sender_is_idle(void **)
 {
-    (void)state;
     const struct ack_train train = {5, 1, 100};
     open_sender(10, 10);
     lose_segment();
@@ -133,9 +126,8 @@ static void the_curve_pauses_while_the_sender_is_idle(void **state)
 }
 
 /* The curve begins with an ACK, which is later than the last data that was sent. */
-static void the_curve_never_starts_in_the_future(void **state)
+static void the_curve_never_starts_in_the_future(void **)
 {
-    (void)state;
     open_sender(10, 10);
     lose_segment();
     windows_after(1, one_ack);
@@ -144,9 +136,8 @@ static void the_curve_never_starts_in_the_future(void **state)
 }
 
 /* See tcp_cwnd_restart. The RTO is 300 ms. */
-static void an_idle_sender_remembers_three_quarters_of_its_window(void **state)
+static void an_idle_sender_remembers_three_quarters_of_its_window(void **)
 {
-    (void)state;
     static const struct {
         unsigned idle_ms, cwnd, ssthresh;
     } cases[] = {{300, 100, 20}, {301, 50, 75}, {600, 50, 75}, {601, 25, 75}, {1201, 10, 75}};
@@ -179,9 +170,8 @@ static unsigned ack_that_ends_slow_start(uint32_t gap_us, uint32_t rtt_us)
     return 0;
 }
 
-static void an_ack_train_of_half_an_rtt_ends_slow_start(void **state)
+static void an_ack_train_of_half_an_rtt_ends_slow_start(void **)
 {
-    (void)state;
     open_sender(15, 0);
     begin_round();
     assert_int_equal(ack_that_ends_slow_start(2000, 100000), 0);
@@ -195,9 +185,8 @@ static void an_ack_train_of_half_an_rtt_ends_slow_start(void **state)
 }
 
 /* The threshold is an eighth of the lowest RTT, between 4 and 16 ms. */
-static void a_longer_rtt_ends_slow_start_after_eight_samples(void **state)
+static void a_longer_rtt_ends_slow_start_after_eight_samples(void **)
 {
-    (void)state;
     static const struct {
         uint32_t min_us, limit_us;
     } cases[] = {{10000, 14000}, {100000, 112500}, {200000, 216000}};
@@ -214,9 +203,8 @@ static void a_longer_rtt_ends_slow_start_after_eight_samples(void **state)
 }
 
 /* The second round has 20 segments, and its ACKs are 30 ms late. */
-static void a_transfer_leaves_slow_start_when_the_path_slows_down(void **state)
+static void a_transfer_leaves_slow_start_when_the_path_slows_down(void **)
 {
-    (void)state;
     connect_first();
     ask(200 * TCP_MSS_BYTES);
     pass_ms(75);
@@ -234,9 +222,8 @@ static uint64_t rto_us_after(uint64_t rtt_us)
 }
 
 /* Each sum is the smoothed RTT plus the variance term. */
-static void the_variance_rises_at_once_and_falls_once_per_round(void **state)
+static void the_variance_rises_at_once_and_falls_once_per_round(void **)
 {
-    (void)state;
     open_sender(10, 0);
     assert_int_equal(rto_us_after(900000), 200000 + 950000);
     assert_int_equal(rto_us_after(200000), 200000 + 950000);

@@ -269,10 +269,8 @@ static bool same_bytes(struct world *a, struct world *b)
     return same;
 }
 
-static void count_retransmission(void *user, struct world *world,
-                                 const struct wire_segment *segment)
+static void count_retransmission(void *user, struct world *, const struct wire_segment *segment)
 {
-    (void)world;
     ((struct path_counts *)user)->retransmissions += segment->again;
 }
 
@@ -295,9 +293,8 @@ static void compare_paths(uint64_t seed, unsigned steps, struct path_counts *fas
 }
 
 /* Few faults have accumulated in a short run, so most segments must take the fast path. */
-static void test_young_connections_take_the_fast_path(void **state)
+static void test_young_connections_take_the_fast_path(void **)
 {
-    (void)state;
     static struct path_counts fast, slow;
     for (uint64_t seed = 1001; seed <= 1004; seed++)
         compare_paths(seed, 150, &fast, &slow);
@@ -305,9 +302,8 @@ static void test_young_connections_take_the_fast_path(void **state)
     assert_true(fast.fast_outputs > fast.outputs / 4);
 }
 
-static void test_both_paths_leave_the_same_world(void **state)
+static void test_both_paths_leave_the_same_world(void **)
 {
-    (void)state;
     static struct path_counts fast, slow;
     for (uint64_t seed = 1; seed <= seeds; seed++)
         compare_paths(seed, STEPS, &fast, &slow);
@@ -319,9 +315,8 @@ static void test_both_paths_leave_the_same_world(void **state)
     assert_true(slow.retransmissions > 100 * seeds);
 }
 
-static void test_reserved_timers_change_no_segment(void **state)
+static void test_reserved_timers_change_no_segment(void **)
 {
-    (void)state;
     static struct twin instances[2];
     static struct path_counts path_counts;
     uint64_t timers_avoided = 0;

@@ -24,9 +24,8 @@ static void expect_no_arp_entry(void)
     assert_int_equal(peers[client].failure, TCP_NO_ROUTE);
 }
 
-static void a_reboot_empties_the_arp_cache(void **state)
+static void a_reboot_empties_the_arp_cache(void **)
 {
-    (void)state;
     connect_first();
     cut_the_servers_power();
     connect_now();
@@ -35,9 +34,8 @@ static void a_reboot_empties_the_arp_cache(void **state)
     expect_no_arp_entry();
 }
 
-static void keepalive_probes_expire_the_arp_entry(void **state)
+static void keepalive_probes_expire_the_arp_entry(void **)
 {
-    (void)state;
     tcp_connect(world, client, server, &(struct tcp_options){.keepalive = true});
     pass_ms(200);
     cut_the_servers_power();
@@ -45,9 +43,8 @@ static void keepalive_probes_expire_the_arp_entry(void **state)
     expect_no_arp_entry();
 }
 
-static void retransmissions_expire_the_arp_entry(void **state)
+static void retransmissions_expire_the_arp_entry(void **)
 {
-    (void)state;
     connect_first();
     cut_the_servers_power();
     ask(100);
@@ -65,9 +62,8 @@ static void note_retransmission(void *user, struct world *from, const struct rec
 }
 
 /* TcpExtTCPTimeouts counts the timeouts of a SYN, a SYN-ACK and data, but no loss probe. */
-static void retransmissions_are_traced_and_counted(void **state)
+static void retransmissions_are_traced_and_counted(void **)
 {
-    (void)state;
     char lines[200];
     trace_listen(world, note_retransmission, &TEXT(lines));
     link_drop_next(world, left, right, PACKET_SYN, 1);
@@ -87,9 +83,8 @@ static void retransmissions_are_traced_and_counted(void **state)
     trace_listen(world, NULL, NULL);
 }
 
-static void kernel_memory_follows_the_buffers(void **state)
+static void kernel_memory_follows_the_buffers(void **)
 {
-    (void)state;
     const struct tcp_machine *sender = tcp_machine(world, left),
                              *receiver = tcp_machine(world, right);
     peers[server].leave_unread = true;
@@ -135,9 +130,8 @@ static void expect_oom_killer(uint32_t machine, uint64_t delay_ns)
     pass_ms(1000);
 }
 
-static void sockets_and_their_buffers_can_exhaust_the_memory(void **state)
+static void sockets_and_their_buffers_can_exhaust_the_memory(void **)
 {
-    (void)state;
     fill_memory(client);
     connect_now();
     expect_oom_killer(left, 0);
@@ -152,9 +146,8 @@ static void sockets_and_their_buffers_can_exhaust_the_memory(void **state)
     }
 }
 
-static void the_memory_check_names_a_machine_with_a_wrong_total(void **state)
+static void the_memory_check_names_a_machine_with_a_wrong_total(void **)
 {
-    (void)state;
     uint64_t *totals[] = {&tcp_machine(world, right)->ends, &tcp_machine(world, right)->bytes};
     connect_first();
     for (unsigned i = 0; i < 2; i++) {

@@ -43,9 +43,8 @@ static unsigned log_lines_with(uint32_t machine, const char *words)
 /* --- Ephemeral ports -------------------------------------------------------------------------- */
 
 /* __inet_hash_connect tries the ports with the parity of the lowest before the others. */
-static void every_port_is_used_before_connect_fails(void **state)
+static void every_port_is_used_before_connect_fails(void **)
 {
-    (void)state;
     uint32_t sockets[1800] = {0};
     set_port_range(left, "1001\t1800");
     link_set_cut(world, left, right, true);
@@ -73,9 +72,8 @@ static void every_port_is_used_before_connect_fails(void **state)
 
 /* The search remembers which chunks of 256 ports are full, but it has seen only a part of the chunk
  * in which it starts. */
-static void a_free_port_just_behind_the_search_is_still_found(void **state)
+static void a_free_port_just_behind_the_search_is_still_found(void **)
 {
-    (void)state;
     uint32_t sockets[2048] = {0};
     set_port_range(left, "1024 2047");
     link_set_cut(world, left, right, true);
@@ -91,9 +89,8 @@ static void a_free_port_just_behind_the_search_is_still_found(void **state)
     assert_int_equal(next_port() % 2, 1);
 }
 
-static void a_freed_port_is_taken_last(void **state)
+static void a_freed_port_is_taken_last(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2005");
     for (unsigned i = 0; i < 5; i++) {
         assert_int_equal(next_port(), 2000 + i % 3 * 2);
@@ -101,9 +98,8 @@ static void a_freed_port_is_taken_last(void **state)
     }
 }
 
-static void a_new_range_applies_at_once(void **state)
+static void a_new_range_applies_at_once(void **)
 {
-    (void)state;
     static const struct {
         const char *range;
         unsigned port;
@@ -120,9 +116,8 @@ static void a_new_range_applies_at_once(void **state)
     }
 }
 
-static void each_server_has_its_own_ports(void **state)
+static void each_server_has_its_own_ports(void **)
 {
-    (void)state;
     const uint32_t second = net_peer(world, "second", right);
     struct resource_list list = {0};
     connect_now();
@@ -135,9 +130,8 @@ static void each_server_has_its_own_ports(void **state)
     assert_int_equal(tcp_ports_free(world, right), 28232);
 }
 
-static void a_user_has_an_address_and_ports_of_their_own(void **state)
+static void a_user_has_an_address_and_ports_of_their_own(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2000");
     connect_first();
     const uint32_t user = tcp_connect_from(world, client, server, NULL, USER_ADDRESS_BASE);
@@ -152,9 +146,8 @@ static void a_user_has_an_address_and_ports_of_their_own(void **state)
 
 /* --- TIME-WAIT -------------------------------------------------------------------------------- */
 
-static void time_wait_holds_a_port_for_a_minute(void **state)
+static void time_wait_holds_a_port_for_a_minute(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2000");
     connect_now();
     close_both_ends(connection, client);
@@ -165,9 +158,8 @@ static void time_wait_holds_a_port_for_a_minute(void **state)
 }
 
 /* tcp_twsk_unique waits for tcp_tw_reuse_delay, which is one second. */
-static void tcp_tw_reuse_frees_a_port_after_a_second(void **state)
+static void tcp_tw_reuse_frees_a_port_after_a_second(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2001");
     parameter_put(world, left, MACHINE_TCP_TW_REUSE, 1);
     const uint32_t even = tcp_connect(world, client, server, NULL);
@@ -186,9 +178,8 @@ static void tcp_tw_reuse_frees_a_port_after_a_second(void **state)
     }
 }
 
-static void tcp_tw_reuse_frees_several_ports_at_once(void **state)
+static void tcp_tw_reuse_frees_several_ports_at_once(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2002");
     for (unsigned i = 0; i < 3; i++)
         close_both_ends(tcp_connect(world, client, server, NULL), client);
@@ -202,18 +193,16 @@ static void tcp_tw_reuse_frees_several_ports_at_once(void **state)
     assert_int_equal(next_port(), 2002);
 }
 
-static void a_port_stays_taken_when_only_the_server_is_gone(void **state)
+static void a_port_stays_taken_when_only_the_server_is_gone(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2000");
     connect_first();
     tcp_machine_lost(world, right);
     assert_int_equal(next_port(), 0);
 }
 
-static void the_port_table_shrinks_again(void **state)
+static void the_port_table_shrinks_again(void **)
 {
-    (void)state;
     link_set_cut(world, left, right, true);
     uint64_t allocated_bytes[2];
     for (unsigned round = 0; round < 2; round++) {
@@ -225,9 +214,8 @@ static void the_port_table_shrinks_again(void **state)
     assert_int_equal(allocated_bytes[1], allocated_bytes[0]);
 }
 
-static void only_loopback_reuses_ports_by_default(void **state)
+static void only_loopback_reuses_ports_by_default(void **)
 {
-    (void)state;
     client = net_peer(world, "local", right);
     set_port_range(right, "2000 2000");
     connect_now();
@@ -241,9 +229,8 @@ static void only_loopback_reuses_ports_by_default(void **state)
 }
 
 /* See RFC 6191, and TRUTH net.timewait.exhaustion. */
-static void a_new_syn_ends_the_time_wait_of_the_server(void **state)
+static void a_new_syn_ends_the_time_wait_of_the_server(void **)
 {
-    (void)state;
     set_port_range(left, "2000 2000");
     connect_now();
     close_both_ends(connection, server);
@@ -277,28 +264,24 @@ static void expect_unrelated_time_wait_to_stay(uint32_t from, uint32_t to, const
     assert_int_equal(tcp_time_wait(world, right), 1);
 }
 
-static void a_syn_spares_the_time_wait_of_another_port(void **state)
+static void a_syn_spares_the_time_wait_of_another_port(void **)
 {
-    (void)state;
     expect_unrelated_time_wait_to_stay(client, server, "3000 3000");
 }
 
-static void a_syn_spares_the_time_wait_of_another_host(void **state)
+static void a_syn_spares_the_time_wait_of_another_host(void **)
 {
-    (void)state;
     expect_unrelated_time_wait_to_stay(net_peer(world, "local", right), server, "2000 2000");
 }
 
-static void a_syn_spares_the_time_wait_of_another_server(void **state)
+static void a_syn_spares_the_time_wait_of_another_server(void **)
 {
-    (void)state;
     expect_unrelated_time_wait_to_stay(client, net_peer(world, "second", right), "2000 2000");
 }
 
 /* tcp_init gives 1 MiB of memory 8 hash buckets, and allows half as many TIME-WAIT sockets. */
-static void time_wait_overflows_at_tcp_max_tw_buckets(void **state)
+static void time_wait_overflows_at_tcp_max_tw_buckets(void **)
 {
-    (void)state;
     static const struct {
         unsigned setting, sockets, overflows;
     } steps[] = {{2, 2, 1}, {0, 4, 2}};
@@ -316,9 +299,8 @@ static void time_wait_overflows_at_tcp_max_tw_buckets(void **state)
 
 /* --- Listeners -------------------------------------------------------------------------------- */
 
-static void a_listener_can_open_one_port_first(void **state)
+static void a_listener_can_open_one_port_first(void **)
 {
-    (void)state;
     tcp_listen_at(world, server, 5, 8080);
     assert_int_equal(try_port(80), TCP_REFUSED);
     assert_int_equal(try_port(8080), TCP_FINE);
@@ -334,9 +316,8 @@ static void a_listener_can_open_one_port_first(void **state)
 }
 
 /* sk_acceptq_is_full allows one more connection than the backlog. */
-static void a_full_accept_queue_drops_syns_but_not_for_the_exporter(void **state)
+static void a_full_accept_queue_drops_syns_but_not_for_the_exporter(void **)
 {
-    (void)state;
     parameter_put(world, right, MACHINE_SOMAXCONN, 1);
     peers[server].never_accepts = true;
     for (unsigned i = 0; i < 3; i++) {
@@ -354,9 +335,8 @@ static void a_full_accept_queue_drops_syns_but_not_for_the_exporter(void **state
     assert_int_equal(tcp_accept_queue(world, server), 2);
 }
 
-static void the_exporter_needs_only_a_running_process(void **state)
+static void the_exporter_needs_only_a_running_process(void **)
 {
-    (void)state;
     tcp_listen(world, server, 1);
     tcp_connect(world, client, server, &(struct tcp_options){.port = TCP_EXPORTER_PORT});
     connect_now();
@@ -372,9 +352,8 @@ static void the_exporter_needs_only_a_running_process(void **state)
     assert_int_equal(try_port(TCP_EXPORTER_PORT), TCP_REFUSED);
 }
 
-static void closing_a_listener_spares_other_connections(void **state)
+static void closing_a_listener_spares_other_connections(void **)
 {
-    (void)state;
     const uint32_t second = net_peer(world, "second", right);
     tcp_listen(world, second, 5);
     connect_first();
@@ -388,9 +367,8 @@ static void closing_a_listener_spares_other_connections(void **state)
 }
 
 /* tcp_syn_flood_action warns once for each listening socket. */
-static void syn_cookies_serve_handshakes_beyond_the_backlog(void **state)
+static void syn_cookies_serve_handshakes_beyond_the_backlog(void **)
 {
-    (void)state;
     peers[server].answer_bytes = 10;
     for (unsigned round = 1; round <= 2; round++) {
         tcp_listen(world, server, 1);
@@ -411,9 +389,8 @@ static void connect_with_cookie(void)
     pass_ms(60);
 }
 
-static void a_cookie_is_not_retransmitted_but_data_returns_it(void **state)
+static void a_cookie_is_not_retransmitted_but_data_returns_it(void **)
 {
-    (void)state;
     connect_with_cookie();
     link_drop_next(world, left, right, PACKET_OTHER, 1);
     expect_arrivals(5000, "sSA");
@@ -423,17 +400,15 @@ static void a_cookie_is_not_retransmitted_but_data_returns_it(void **state)
     assert_in_range(tcp_rto(&tcp_at(world, connection)->ends[1]), 3 * RTT, SECOND_NS);
 }
 
-static void a_cookie_needs_its_listener(void **state)
+static void a_cookie_needs_its_listener(void **)
 {
-    (void)state;
     connect_with_cookie();
     tcp_unlisten(world, server);
     expect_arrivals(200, "sSA cA sR");
 }
 
-static void a_reset_does_not_return_a_cookie(void **state)
+static void a_reset_does_not_return_a_cookie(void **)
 {
-    (void)state;
     connect_with_cookie();
     link_drop_next(world, left, right, PACKET_OTHER, 1);
     pass_ms(100);
@@ -442,9 +417,8 @@ static void a_reset_does_not_return_a_cookie(void **state)
     assert_int_equal(tcp_count(world, right, TCP_ATTEMPT_FAILS), 0);
 }
 
-static void a_reboot_invalidates_a_used_cookie(void **state)
+static void a_reboot_invalidates_a_used_cookie(void **)
 {
-    (void)state;
     connect_with_cookie();
     pass_ms(200);
     tcp_machine_lost(world, right);
@@ -454,9 +428,8 @@ static void a_reboot_invalidates_a_used_cookie(void **state)
 }
 
 /* See listen_overflow in tcp_check_req. */
-static void a_full_queue_ignores_or_resets_the_last_ack(void **state)
+static void a_full_queue_ignores_or_resets_the_last_ack(void **)
 {
-    (void)state;
     tcp_listen(world, server, 2);
     peers[server].never_accepts = true;
     try_port(80);
@@ -489,9 +462,8 @@ static const char *sockets_of(uint32_t machine, const char *filter)
     return rows;
 }
 
-static void ss_shows_the_queues_and_owners(void **state)
+static void ss_shows_the_queues_and_owners(void **)
 {
-    (void)state;
     peers[server].never_accepts = true;
     try_port(80);
     ask(100);
@@ -506,9 +478,8 @@ static void ss_shows_the_queues_and_owners(void **state)
     assert_string_equal(sockets_of(right, "time-wait"), "");
 }
 
-static void ss_sums_the_sockets_by_state(void **state)
+static void ss_sums_the_sockets_by_state(void **)
 {
-    (void)state;
     char summary[512];
     for (unsigned i = 0; i < 2; i++)
         close_both_ends(tcp_connect(world, client, server, NULL), server);

@@ -332,11 +332,8 @@ static void run_step(char *line)
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-static void ignore_segment(void *user, struct world *from, const struct wire_segment *segment)
+static void ignore_segment(void *, struct world *, const struct wire_segment *)
 {
-    (void)user;
-    (void)from;
-    (void)segment;
 }
 
 static void reset_case(void)
@@ -391,15 +388,13 @@ static void play_on_both_paths(const char *path)
     assert_int_equal(world->region.arena_live, allocated_bytes);
 }
 
-static void data_flows_as_on_linux(void **state)
+static void data_flows_as_on_linux(void **)
 {
-    (void)state;
     play_on_both_paths(OUTAGE_SOURCE_DIR "/tests/unit/sim/net/tcp_scripts/transfer.txt");
 }
 
-static void connections_open_and_end_as_on_linux(void **state)
+static void connections_open_and_end_as_on_linux(void **)
 {
-    (void)state;
     play_on_both_paths(OUTAGE_SOURCE_DIR "/tests/unit/sim/net/tcp_scripts/lifecycle.txt");
 }
 

@@ -16,9 +16,8 @@ static unsigned events_of(uint32_t id)
 
 /* --- Writing and reading ---------------------------------------------------------------------- */
 
-static void one_write_makes_one_segment(void **state)
+static void one_write_makes_one_segment(void **)
 {
-    (void)state;
     const struct message three[] = {small, small, small};
     connect_first();
     assert_true(tcp_send_both(world, connection, client, &small, &kilobyte));
@@ -36,9 +35,8 @@ static void one_write_makes_one_segment(void **state)
     assert_int_equal(peers[server].received, 8);
 }
 
-static void only_a_kept_payload_is_not_copied(void **state)
+static void only_a_kept_payload_is_not_copied(void **)
 {
-    (void)state;
     struct message copied = small, kept = small, received;
     connect_first();
     peers[server].leave_unread = true;
@@ -54,9 +52,8 @@ static void only_a_kept_payload_is_not_copied(void **state)
     assert_int_equal(world->payloads, 1);
 }
 
-static void a_closed_socket_refuses_every_call(void **state)
+static void a_closed_socket_refuses_every_call(void **)
 {
-    (void)state;
     struct message received;
     connect_first();
     tcp_set_cookie(world, connection, client, 7);
@@ -87,9 +84,8 @@ static void a_closed_socket_refuses_every_call(void **state)
     assert_int_equal(tcp_cookie(world, connection, server), 8);
 }
 
-static void the_last_message_precedes_the_reset_for_unread_data(void **state)
+static void the_last_message_precedes_the_reset_for_unread_data(void **)
 {
-    (void)state;
     connect_first();
     peers[server].leave_unread = true;
     ask(10);
@@ -99,9 +95,8 @@ static void the_last_message_precedes_the_reset_for_unread_data(void **state)
     assert_int_equal(tcp_failure(world, connection), TCP_FINE);
 }
 
-static void peek_finds_the_last_complete_message_of_a_type(void **state)
+static void peek_finds_the_last_complete_message_of_a_type(void **)
 {
-    (void)state;
     const struct message messages[] = {{.bytes = 1, .type = 5},
                                        {.bytes = 2, .type = 5},
                                        {.bytes = 3, .type = 6},
@@ -117,9 +112,8 @@ static void peek_finds_the_last_complete_message_of_a_type(void **state)
     assert_int_equal(tcp_waiting(world, connection, server), 3);
 }
 
-static void a_process_can_connect_to_itself(void **state)
+static void a_process_can_connect_to_itself(void **)
 {
-    (void)state;
     const uint32_t opened = tcp_connect(world, server, server, NULL);
     pass_ms(1);
     assert_int_equal(ladder[1].segment.window, 65483); /* One loopback segment fits in 64 KiB. */
@@ -133,9 +127,8 @@ static void a_process_can_connect_to_itself(void **state)
     assert_int_equal(peers[server].received, 1);
 }
 
-static void an_idle_connection_keeps_no_flight_record(void **state)
+static void an_idle_connection_keeps_no_flight_record(void **)
 {
-    (void)state;
     connect_now();
     const struct tcp_end *ends = tcp_at(world, connection)->ends;
     pass_ms(200);
@@ -159,9 +152,8 @@ static void abort_on_data(struct world *from, uint32_t id, uint32_t socket, enum
     tcp_abort(from, socket, id);
 }
 
-static void no_event_follows_a_close_inside_the_callback(void **state)
+static void no_event_follows_a_close_inside_the_callback(void **)
 {
-    (void)state;
     connect_first();
     peers[server].hears = abort_on_data;
     tcp_send_last(world, connection, client, &small);
@@ -170,9 +162,8 @@ static void no_event_follows_a_close_inside_the_callback(void **state)
     assert_int_equal(world->queue.pending, 0);
 }
 
-static void a_close_inside_the_callback_frees_a_half_open_connection(void **state)
+static void a_close_inside_the_callback_frees_a_half_open_connection(void **)
 {
-    (void)state;
     connect_first();
     peers[server].hears = abort_on_data;
     ask(100);
@@ -182,9 +173,8 @@ static void a_close_inside_the_callback_frees_a_half_open_connection(void **stat
     assert_int_equal(live_connections(), 0);
 }
 
-static void a_connection_that_is_reset_in_the_accept_queue_is_still_accepted(void **state)
+static void a_connection_that_is_reset_in_the_accept_queue_is_still_accepted(void **)
 {
-    (void)state;
     peers[server].never_accepts = true;
     connect_now();
     pass_ms(200);
@@ -195,9 +185,8 @@ static void a_connection_that_is_reset_in_the_accept_queue_is_still_accepted(voi
     assert_int_equal(peers[server].failure, TCP_RESET_BY_PEER);
 }
 
-static void a_reset_stops_the_timers_and_frees_the_queues(void **state)
+static void a_reset_stops_the_timers_and_frees_the_queues(void **)
 {
-    (void)state;
     connect_first();
     link_set_cut(world, left, right, true);
     ask(5000);
@@ -207,9 +196,8 @@ static void a_reset_stops_the_timers_and_frees_the_queues(void **state)
     assert_int_equal(flight->sent + flight->sent_count + flight->transmit_at_ns, 0);
 }
 
-static void a_segment_in_flight_keeps_its_connection_allocated(void **state)
+static void a_segment_in_flight_keeps_its_connection_allocated(void **)
 {
-    (void)state;
     connect_now();
     ask(100);
     tcp_close(world, connection, client);
@@ -218,9 +206,8 @@ static void a_segment_in_flight_keeps_its_connection_allocated(void **state)
     assert_int_equal(live_connections(), 0);
 }
 
-static void a_merged_retransmission_covers_what_had_arrived(void **state)
+static void a_merged_retransmission_covers_what_had_arrived(void **)
 {
-    (void)state;
     connect_first();
     tcp_set_option(world, connection, client, TCP_OPTION_NODELAY, 1);
     link_drop_next(world, right, left, PACKET_OTHER, 1);
@@ -235,9 +222,8 @@ static void a_merged_retransmission_covers_what_had_arrived(void **state)
 
 /* --- A reader that stops ---------------------------------------------------------------------- */
 
-static void an_idle_reader_gets_data_and_eof_when_it_reads_again(void **state)
+static void an_idle_reader_gets_data_and_eof_when_it_reads_again(void **)
 {
-    (void)state;
     connect_first();
     tcp_set_reading(world, connection, server, false);
     tcp_set_reading(world, connection, server, true);
@@ -256,9 +242,8 @@ static void an_idle_reader_gets_data_and_eof_when_it_reads_again(void **state)
     assert_int_equal(events_of(server), 3);
 }
 
-static void reading_again_repeats_readable_for_a_waiting_message(void **state)
+static void reading_again_repeats_readable_for_a_waiting_message(void **)
 {
-    (void)state;
     connect_first();
     peers[server].leave_unread = true;
     ask(100);
@@ -274,9 +259,8 @@ static void reading_again_repeats_readable_for_a_waiting_message(void **state)
 
 /* --- Pauses and deaths ------------------------------------------------------------------------ */
 
-static void an_idle_reader_gets_a_reset_after_a_pause(void **state)
+static void an_idle_reader_gets_a_reset_after_a_pause(void **)
 {
-    (void)state;
     connect_first();
     tcp_set_reading(world, connection, server, false);
     ask(100);
@@ -289,9 +273,8 @@ static void an_idle_reader_gets_a_reset_after_a_pause(void **state)
     assert_int_equal(live_connections(), 0);
 }
 
-static void each_pause_delivers_only_its_own_events(void **state)
+static void each_pause_delivers_only_its_own_events(void **)
 {
-    (void)state;
     tcp_process_paused(world, server);
     connect_now();
     pass_ms(200);
@@ -310,9 +293,8 @@ static void each_pause_delivers_only_its_own_events(void **state)
     }
 }
 
-static void a_death_during_a_pause_drops_the_waiting_events(void **state)
+static void a_death_during_a_pause_drops_the_waiting_events(void **)
 {
-    (void)state;
     connect_first();
     tcp_process_paused(world, server);
     ask(100);
@@ -325,9 +307,8 @@ static void a_death_during_a_pause_drops_the_waiting_events(void **state)
     expect_arrivals(200, "sSA sAR cA sR");
 }
 
-static void a_restarted_process_inherits_nothing(void **state)
+static void a_restarted_process_inherits_nothing(void **)
 {
-    (void)state;
     peers[server].never_accepts = true;
     for (unsigned i = 0; i < 2; i++)
         connect_now();
@@ -348,9 +329,8 @@ static void a_restarted_process_inherits_nothing(void **state)
     assert_int_equal(events_of(server), 1);
 }
 
-static void a_process_without_sockets_can_resume_and_end(void **state)
+static void a_process_without_sockets_can_resume_and_end(void **)
 {
-    (void)state;
     const uint32_t idle = net_peer(world, "idle", right);
     connect_first();
     tcp_process_resumed(world, idle);
@@ -362,9 +342,8 @@ static void a_process_without_sockets_can_resume_and_end(void **state)
     expect_arrivals(200, "");
 }
 
-static void a_power_cut_leaves_the_peer_half_open(void **state)
+static void a_power_cut_leaves_the_peer_half_open(void **)
 {
-    (void)state;
     connect_first();
     assert_false(tcp_half_open(world, connection, client));
     component_at(world, right)->up = 0;
@@ -375,9 +354,8 @@ static void a_power_cut_leaves_the_peer_half_open(void **state)
     assert_false(tcp_half_open(world, connection, client));
 }
 
-static void a_cancelled_connect_is_freed_at_once(void **state)
+static void a_cancelled_connect_is_freed_at_once(void **)
 {
-    (void)state;
     link_set_cut(world, left, right, true);
     connect_now();
     assert_false(tcp_half_open(world, connection, client));
@@ -391,9 +369,8 @@ static void a_cancelled_connect_is_freed_at_once(void **state)
 }
 
 /* After the first 64, each close takes 8.5 us (TRUTH net.close.many). */
-static void many_closes_are_spaced_out(void **state)
+static void many_closes_are_spaced_out(void **)
 {
-    (void)state;
     uint32_t sockets[66];
     peers[server].close_on_close = true;
     for (unsigned round = 0; round < 2; round++) {
@@ -417,9 +394,8 @@ static void many_closes_are_spaced_out(void **state)
     }
 }
 
-static void a_deferred_close_survives_a_power_cut(void **state)
+static void a_deferred_close_survives_a_power_cut(void **)
 {
-    (void)state;
     for (unsigned i = 0; i < 65; i++)
         tcp_connect(world, server, server, NULL);
     pass_ms(1);
@@ -431,9 +407,8 @@ static void a_deferred_close_survives_a_power_cut(void **state)
 
 /* --- Options ---------------------------------------------------------------------------------- */
 
-static void options_apply_from_connect(void **state)
+static void options_apply_from_connect(void **)
 {
-    (void)state;
     const struct tcp_options options = {.nodelay = true, .linger0 = true};
     connection = tcp_connect(world, client, server, &options);
     pass_ms(200);
@@ -446,9 +421,8 @@ static void options_apply_from_connect(void **state)
 }
 
 /* The defaults in tcp(7) are 7,200 s, then 9 probes 75 s apart. */
-static void keepalive_ends_a_forgotten_connection(void **state)
+static void keepalive_ends_a_forgotten_connection(void **)
 {
-    (void)state;
     static const struct {
         struct tcp_options options;
         uint64_t lifetime_s;
@@ -469,9 +443,8 @@ static void keepalive_ends_a_forgotten_connection(void **state)
     }
 }
 
-static void only_keepalive_probes_an_idle_connection(void **state)
+static void only_keepalive_probes_an_idle_connection(void **)
 {
-    (void)state;
     peers[server].leave_unread = true;
     connect_first();
     ask(100);
@@ -482,9 +455,8 @@ static void only_keepalive_probes_an_idle_connection(void **state)
 }
 
 /* The waits are 1, 2, ... 64 s, and then TCP_RTO_MAX, which is 120 s. */
-static void the_backoff_stays_at_two_minutes(void **state)
+static void the_backoff_stays_at_two_minutes(void **)
 {
-    (void)state;
     parameter_put(world, left, MACHINE_TCP_SYN_RETRIES, 70);
     parameter_put(world, left, MACHINE_TCP_SYN_LINEAR_TIMEOUTS, 4);
     link_set_cut(world, left, right, true);
@@ -493,9 +465,8 @@ static void the_backoff_stays_at_two_minutes(void **state)
     assert_int_equal(peers[client].at_ns[SOCKET_FAILED], (4 + 127 + 64 * 120) * SECOND_NS);
 }
 
-static void a_firewall_forgets_only_the_open_connections_of_its_path(void **state)
+static void a_firewall_forgets_only_the_open_connections_of_its_path(void **)
 {
-    (void)state;
     const uint32_t other = net_peer(world, "other", net_machine(world, "third"));
     tcp_connect(world, other, server, NULL);
     tcp_connect(world, client, server, NULL);
@@ -509,9 +480,8 @@ static void a_firewall_forgets_only_the_open_connections_of_its_path(void **stat
 }
 
 /* Linux sent the first probe at its next timer tick, and the second one a full interval later. */
-static void a_shortened_idle_time_sends_one_probe_at_a_time(void **state)
+static void a_shortened_idle_time_sends_one_probe_at_a_time(void **)
 {
-    (void)state;
     connect_first();
     tcp_set_option(world, connection, client, TCP_OPTION_KEEPINTVL, SECOND_NS);
     tcp_set_option(world, connection, client, TCP_OPTION_KEEPALIVE, 1);

@@ -49,9 +49,8 @@ static bool message_arrives(uint32_t socket, uint32_t from, uint32_t to)
     return peers[to].received > received;
 }
 
-static void the_owner_keeps_the_clients_that_reach_it(void **state)
+static void the_owner_keeps_the_clients_that_reach_it(void **)
 {
-    (void)state;
     add_standby();
     tcp_address_take(world, server, standby);
     assert_int_equal(virtual_ip_resolve(world, server, left), server);
@@ -67,9 +66,8 @@ static void the_owner_keeps_the_clients_that_reach_it(void **state)
     }
 }
 
-static void an_address_moves_before_its_owner_ever_listened(void **state)
+static void an_address_moves_before_its_owner_ever_listened(void **)
 {
-    (void)state;
     add_standby();
     server = net_peer(world, "new", right);
     tcp_address_take(world, server, 0);
@@ -84,9 +82,8 @@ static void note_segment(void *user, struct world *from, const struct wire_segme
                 component_at(from, segment->to_machine)->name, segment->ip_bytes);
 }
 
-static void the_standby_resets_an_old_connection_when_it_is_used(void **state)
+static void the_standby_resets_an_old_connection_when_it_is_used(void **)
 {
-    (void)state;
     char segments[200];
     connect_then_fail_over();
     const uint64_t confirmed_ns = way_at(world, way_find(world, right, left))->came_ns;
@@ -103,9 +100,8 @@ static void the_standby_resets_an_old_connection_when_it_is_used(void **state)
     assert_int_equal(way_at(world, way_find(world, right, left))->came_ns, confirmed_ns);
 }
 
-static void the_reset_frees_a_connection_whose_server_is_gone(void **state)
+static void the_reset_frees_a_connection_whose_server_is_gone(void **)
 {
-    (void)state;
     connect_then_fail_over();
     tcp_machine_lost(world, right);
     parameter_put(world, spare, MACHINE_BANDWIDTH, 1000000);
@@ -117,9 +113,8 @@ static void the_reset_frees_a_connection_whose_server_is_gone(void **state)
     assert_int_equal(live_connections(), 0);
 }
 
-static void a_reset_is_not_answered(void **state)
+static void a_reset_is_not_answered(void **)
 {
-    (void)state;
     connect_then_fail_over();
     tcp_abort(world, connection, client);
     pass_ms(100);
@@ -127,18 +122,16 @@ static void a_reset_is_not_answered(void **state)
     assert_int_equal(tcp_count(world, spare, TCP_OUT_SEGS), 0);
 }
 
-static void a_standby_without_power_is_silent(void **state)
+static void a_standby_without_power_is_silent(void **)
 {
-    (void)state;
     connect_then_fail_over();
     component_at(world, spare)->up = 0;
     assert_false(message_arrives(connection, client, server));
     assert_int_equal(peers[client].failure, TCP_FINE);
 }
 
-static void diverted_segments_can_be_lost(void **state)
+static void diverted_segments_can_be_lost(void **)
 {
-    (void)state;
     connect_then_fail_over();
     link_drop_next(world, left, spare, PACKET_DATA, 1);
     ask(10);
@@ -153,9 +146,8 @@ static void diverted_segments_can_be_lost(void **state)
     expect_near(peers[client].at_ns[SOCKET_RESET], 11220 * MS_NS);
 }
 
-static void dropped_and_diverted_acks_free_their_sack_blocks(void **state)
+static void dropped_and_diverted_acks_free_their_sack_blocks(void **)
 {
-    (void)state;
     uint64_t allocated_bytes[2];
     connect_then_fail_over();
     link_set_cut(world, left, spare, true);
@@ -171,9 +163,8 @@ static void dropped_and_diverted_acks_free_their_sack_blocks(void **state)
     assert_int_equal(allocated_bytes[1], allocated_bytes[0]);
 }
 
-static void a_late_reset_spares_the_next_connection_in_the_slot(void **state)
+static void a_late_reset_spares_the_next_connection_in_the_slot(void **)
 {
-    (void)state;
     connect_then_fail_over();
     ask(10);
     pass_ms(15);
@@ -194,9 +185,8 @@ static void a_late_reset_spares_the_next_connection_in_the_slot(void **state)
     assert_true(message_arrives(connection, standby, client));
 }
 
-static void exporters_and_other_servers_do_not_move(void **state)
+static void exporters_and_other_servers_do_not_move(void **)
 {
-    (void)state;
     const struct tcp_options scrape = {.port = TCP_EXPORTER_PORT};
     const uint32_t other = net_peer(world, "other", right);
     tcp_listen(world, other, 5);
@@ -214,9 +204,8 @@ static void exporters_and_other_servers_do_not_move(void **state)
     assert_true(message_arrives(moved, standby, client));
 }
 
-static void an_idle_connection_survives_failover_and_failback(void **state)
+static void an_idle_connection_survives_failover_and_failback(void **)
 {
-    (void)state;
     connect_then_fail_over();
     fail_over();
     tcp_address_take(world, server, 0);
@@ -224,9 +213,8 @@ static void an_idle_connection_survives_failover_and_failback(void **state)
     assert_true(message_arrives(connection, server, client));
 }
 
-static void a_standby_sends_only_while_it_has_the_address(void **state)
+static void a_standby_sends_only_while_it_has_the_address(void **)
 {
-    (void)state;
     connect_to_standby();
     tcp_address_take(world, server, 0);
     assert_false(message_arrives(connection, standby, client));
@@ -238,9 +226,8 @@ static void a_standby_sends_only_while_it_has_the_address(void **state)
     assert_int_equal(peers[client].failure, TCP_RESET_BY_PEER);
 }
 
-static void a_standby_that_dies_still_sends_its_fin(void **state)
+static void a_standby_that_dies_still_sends_its_fin(void **)
 {
-    (void)state;
     connect_to_standby();
     component_at(world, standby)->up = 0;
     tcp_address_take(world, server, 0);
@@ -249,9 +236,8 @@ static void a_standby_that_dies_still_sends_its_fin(void **state)
     assert_int_equal(peers[client].heard[SOCKET_CLOSED], 1);
 }
 
-static void a_standby_on_the_same_machine_keeps_its_connections(void **state)
+static void a_standby_on_the_same_machine_keeps_its_connections(void **)
 {
-    (void)state;
     standby = net_peer(world, "standby", right);
     tcp_listen(world, standby, 5);
     fail_over();
@@ -262,18 +248,16 @@ static void a_standby_on_the_same_machine_keeps_its_connections(void **state)
     assert_true(message_arrives(connection, client, standby));
 }
 
-static void connections_stay_when_the_owner_is_removed(void **state)
+static void connections_stay_when_the_owner_is_removed(void **)
 {
-    (void)state;
     connect_to_standby();
     tcp_address_take(world, server, 0);
     component_remove(world, server);
     assert_true(message_arrives(connection, client, standby));
 }
 
-static void a_firewall_drops_a_moved_connection(void **state)
+static void a_firewall_drops_a_moved_connection(void **)
 {
-    (void)state;
     connect_to_standby();
     tcp_path_forgets(world, left, spare);
     fail_over();
@@ -281,9 +265,8 @@ static void a_firewall_drops_a_moved_connection(void **state)
     assert_false(message_arrives(connection, standby, client));
 }
 
-static void failback_does_not_repair_a_forgotten_connection(void **state)
+static void failback_does_not_repair_a_forgotten_connection(void **)
 {
-    (void)state;
     add_standby();
     connect_first();
     tcp_path_forgets(world, left, right);
@@ -294,9 +277,8 @@ static void failback_does_not_repair_a_forgotten_connection(void **state)
 
 /* --- A SYN that is retransmitted -------------------------------------------------------------- */
 
-static void a_retransmitted_syn_reaches_the_standby(void **state)
+static void a_retransmitted_syn_reaches_the_standby(void **)
 {
-    (void)state;
     add_standby();
     set_port_range(left, "2000 2000");
     link_set_cut(world, right, left, true);
@@ -312,9 +294,8 @@ static void a_retransmitted_syn_reaches_the_standby(void **state)
     assert_int_equal(tcp_port(world, connection, client), 2000);
 }
 
-static void a_retransmitted_syn_follows_a_failback(void **state)
+static void a_retransmitted_syn_follows_a_failback(void **)
 {
-    (void)state;
     add_standby();
     fail_over();
     tcp_listen(world, standby, 0); /* It answers with a cookie, which is lost. */
@@ -326,9 +307,8 @@ static void a_retransmitted_syn_follows_a_failback(void **state)
     assert_int_equal(peers[server].accepted, 1);
 }
 
-static void a_slow_handshake_finishes_before_it_is_reset(void **state)
+static void a_slow_handshake_finishes_before_it_is_reset(void **)
 {
-    (void)state;
     add_standby();
     link_set(world, left, right, LINK_LATENCY, 600 * MS_NS, true);
     connect_now();
@@ -338,9 +318,8 @@ static void a_slow_handshake_finishes_before_it_is_reset(void **state)
     expect_near(peers[client].at_ns[SOCKET_RESET], 1220 * MS_NS);
 }
 
-static void a_redirected_syn_needs_a_free_port(void **state)
+static void a_redirected_syn_needs_a_free_port(void **)
 {
-    (void)state;
     add_standby();
     set_port_range(left, "2000 2000");
     link_set_cut(world, left, right, true);

@@ -31,9 +31,8 @@ static bool include_sample(struct nginx_conf *into, const char *name)
     return strcmp(name, "missing") != 0;
 }
 
-static bool has_host(void *user, const char *name)
+static bool has_host(void *, const char *name)
 {
-    (void)user;
     return strcmp(name, "app-1") == 0;
 }
 
@@ -62,7 +61,7 @@ static struct nginx_settings settings_of(const char *text)
     return settings;
 }
 
-static void common_mistakes_get_the_real_messages(void **unused)
+static void common_mistakes_get_the_real_messages(void **)
 {
     static const char *const cases[][2] = {
         {SITE("", "proxy_pass http://app\ngzip on;"),
@@ -82,27 +81,24 @@ static void common_mistakes_get_the_real_messages(void **unused)
         {"include missing;",
          "open() \"/etc/nginx/missing\" failed (2: No such file or directory) in f:1"},
     };
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         assert_string_equal(error_in(cases[i][0]), cases[i][1]);
 }
 
-static void other_real_features_are_unsupported(void **unused)
+static void other_real_features_are_unsupported(void **)
 {
     static const char *const cases[] = {SITE("", "return 301 /;"), SITE("", "rewrite ^ /a;"),
                                         SITE("", "location ~ a {}"),
                                         HTTP("server { listen 443 ssl; }")};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         error_in(cases[i]);
         assert_int_equal(conf.error.kind, NGINX_UNSUPPORTED);
     }
 }
 
-static void each_limit_is_named(void **unused)
+static void each_limit_is_named(void **)
 {
     static char lines[40000];
-    (void)unused;
     assert_non_null(strstr(error_in("include loop;"), "32 nested blocks and includes"));
     assert_non_null(strstr(error_in("include many;"), "5000 files"));
     assert_non_null(strstr(error_in("include large;"), "67108864 bytes of text"));
@@ -111,14 +107,13 @@ static void each_limit_is_named(void **unused)
     assert_non_null(strstr(error_in(lines), "131072 bytes of memory"));
 }
 
-static void a_location_with_a_header_inherits_only_the_other_settings(void **unused)
+static void a_location_with_a_header_inherits_only_the_other_settings(void **)
 {
     const struct nginx_header upgrade = {"Upgrade", "websocket"};
     const struct nginx_settings settings = settings_of(
         HTTP("proxy_set_header Upgrade $http_upgrade; server { location / { proxy_set_header A b;"
              "proxy_pass http://app-1:8080; } } proxy_read_timeout 1m30s;"));
     struct nginx_forwarded sent;
-    (void)unused;
     nginx_conf_forward(&conf, settings.pass,
                        &(struct nginx_request){.path = "/", .headers = &upgrade, .header_count = 1},
                        &sent);
@@ -128,10 +123,9 @@ static void a_location_with_a_header_inherits_only_the_other_settings(void **unu
     assert_string_equal(sent.connection.value, "close");
 }
 
-static void reuse_needs_a_cache_and_persistent_requests(void **unused)
+static void reuse_needs_a_cache_and_persistent_requests(void **)
 {
 #define PERSISTENT "proxy_pass http://app; proxy_http_version 1.1; proxy_set_header Connection '';"
-    (void)unused;
     assert_int_equal(settings_of(SITE("keepalive 16;", "proxy_pass http://app;")).reuse,
                      NGINX_CLOSED_BY_SERVER);
     assert_int_equal(settings_of(SITE("", PERSISTENT)).reuse, NGINX_CLOSED_BY_NGINX);
@@ -141,12 +135,11 @@ static void reuse_needs_a_cache_and_persistent_requests(void **unused)
                      NGINX_CLOSED_BY_NGINX);
 }
 
-static void a_conflicting_server_name_also_loses_its_subdomains(void **unused)
+static void a_conflicting_server_name_also_loses_its_subdomains(void **)
 {
     const struct nginx_header host = {"Host", "a.example"};
     const struct nginx_request request = {
         .path = "/", .headers = &host, .header_count = 1, .port = 80};
-    (void)unused;
 
     assert_string_equal(
         error_in(HTTP("server { server_name other; }\nserver { server_name .example; }")), "");

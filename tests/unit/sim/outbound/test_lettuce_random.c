@@ -124,9 +124,8 @@ static void check_random_world(uint64_t seed)
     plain_close(world);
 }
 
-static void nothing_is_left_waiting(void **unused)
+static void nothing_is_left_waiting(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= 30; seed++)
         check_random_world(seed);
 }

@@ -29,7 +29,7 @@ static void build(struct world *world, uint64_t seed)
                "in_transaction=20ms connections=4 timeout=300ms");
 }
 
-static void every_connection_is_returned(void **unused)
+static void every_connection_is_returned(void **)
 {
     static const char *const faults[] = {"kill bouncer",
                                          "start bouncer",
@@ -65,7 +65,6 @@ static void every_connection_is_returned(void **unused)
         "set bouncer pool_mode=transaction default_pool_size=3",
         "stop moves",
         "stop adds"};
-    (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();
         build(world, seed);

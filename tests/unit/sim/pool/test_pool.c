@@ -48,9 +48,8 @@ static void assert_reported(struct world *world, const char *name, const char *e
 
 /* --- The driver ------------------------------------------------------------------------------- */
 
-static void a_client_without_op_writes_on_its_own_connections(void **unused)
+static void a_client_without_op_writes_on_its_own_connections(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add client c on app-1 to=db rate=max connections=4 count=100");
     run_more_ms(world, 2000);
@@ -63,9 +62,8 @@ static void a_client_without_op_writes_on_its_own_connections(void **unused)
     close_pool_world(world);
 }
 
-static void each_statement_of_a_transaction_is_a_round_trip(void **unused)
+static void each_statement_of_a_transaction_is_a_round_trip(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1 fsync=off");
     plain_say(world, "add client one on app-1 to=db op=update rate=max");
     plain_say(world, "add client two on app-1 to=db op=update rate=max autocommit=no");
@@ -80,9 +78,8 @@ static void each_statement_of_a_transaction_is_a_round_trip(void **unused)
     close_pool_world(world);
 }
 
-static void transfers_deadlock_and_continue(void **unused)
+static void transfers_deadlock_and_continue(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add client c on app-1 to=db op=transfer keys=2 rate=max connections=4 "
                      "count=200 pool=hikari");
@@ -96,9 +93,8 @@ static void transfers_deadlock_and_continue(void **unused)
     close_pool_world(world);
 }
 
-static void the_report_agrees_with_the_counters(void **unused)
+static void the_report_agrees_with_the_counters(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add server api on app-1 calls=db query_time=5s calls_timeout=2s");
     plain_say(world,
@@ -114,9 +110,8 @@ static void the_report_agrees_with_the_counters(void **unused)
     close_pool_world(world);
 }
 
-static void only_libpq_appends_to_a_pgbouncer_error_message(void **unused)
+static void only_libpq_appends_to_a_pgbouncer_error_message(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add pgbouncer b on db-1 to=db default_pool_size=1 query_wait_timeout=1");
     plain_say(world, "add server holder on app-1 calls=b maximumPoolSize=1");
@@ -129,9 +124,8 @@ static void only_libpq_appends_to_a_pgbouncer_error_message(void **unused)
     close_pool_world(world);
 }
 
-static void idling_beyond_wait_timeout_is_reported(void **unused)
+static void idling_beyond_wait_timeout_is_reported(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mysql db on db-1 wait_timeout=3");
     plain_say(world, "add client own on app-1 to=db rate=max think=5s count=2");
     plain_say(world, "add client plain on app-1 to=db rate=max think=5s count=2 pool=plain");
@@ -145,9 +139,8 @@ static void idling_beyond_wait_timeout_is_reported(void **unused)
     close_pool_world(world);
 }
 
-static void a_write_is_read_back_from_the_standby(void **unused)
+static void a_write_is_read_back_from_the_standby(void **)
 {
-    (void)unused;
     struct world *world =
         open_with_database("add postgres db on db-1 synchronous_standby_names=copy");
     plain_say(world, "link db-1 db-2 latency=20ms");
@@ -166,9 +159,8 @@ static void a_write_is_read_back_from_the_standby(void **unused)
 
 /* --- The pool --------------------------------------------------------------------------------- */
 
-static void durations_below_the_minimum_are_ignored(void **unused)
+static void durations_below_the_minimum_are_ignored(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mysql db on db-1 wait_timeout=45");
     plain_say(world, "add client kept on app-1 to=db rate=max think=70s keepaliveTime=30s");
     plain_say(world, "add client eager on app-1 to=db rate=max think=70s keepaliveTime=29s");
@@ -190,9 +182,8 @@ static void durations_below_the_minimum_are_ignored(void **unused)
     close_pool_world(world);
 }
 
-static void an_idle_timeout_must_fit_between_its_limits(void **unused)
+static void an_idle_timeout_must_fit_between_its_limits(void **)
 {
-    (void)unused;
     static const struct {
         const char *command;
         int64_t idle_count;
@@ -213,9 +204,8 @@ static void an_idle_timeout_must_fit_between_its_limits(void **unused)
     }
 }
 
-static void the_mariadb_driver_includes_the_connection_id(void **unused)
+static void the_mariadb_driver_includes_the_connection_id(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add mariadb db on db-1 innodb_lock_wait_timeout=1");
     plain_say(world, "long-transaction db op=update key=0");
     plain_say(world,
@@ -225,9 +215,8 @@ static void the_mariadb_driver_includes_the_connection_id(void **unused)
     close_pool_world(world);
 }
 
-static void a_leak_is_logged_and_shown_in_the_pool_status(void **unused)
+static void a_leak_is_logged_and_shown_in_the_pool_status(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     struct pool_connection_status connection;
     uint32_t leaked = 0;
@@ -245,9 +234,8 @@ static void a_leak_is_logged_and_shown_in_the_pool_status(void **unused)
     close_pool_world(world);
 }
 
-static void a_timeout_closes_only_an_unpooled_connection(void **unused)
+static void a_timeout_closes_only_an_unpooled_connection(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add client own on app-1 to=db rate=max count=1 in_transaction=2s");
     plain_say(world, "add client pooled on app-1 to=db rate=max count=1 in_transaction=2s "
@@ -263,9 +251,8 @@ static void a_timeout_closes_only_an_unpooled_connection(void **unused)
     close_pool_world(world);
 }
 
-static void pool_size_rules_and_database_can_change_at_runtime(void **unused)
+static void pool_size_rules_and_database_can_change_at_runtime(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add postgres other on db-2");
     plain_say(world, "add client c on app-1 to=db rate=200/s query_time=5ms maximumPoolSize=20");
@@ -289,9 +276,8 @@ static void pool_size_rules_and_database_can_change_at_runtime(void **unused)
     close_pool_world(world);
 }
 
-static void a_paused_pool_does_nothing_until_it_resumes(void **unused)
+static void a_paused_pool_does_nothing_until_it_resumes(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add client c on app-1 to=db rate=max connections=2 count=2 timeout=1h "
                      "in_transaction=5s maximumPoolSize=1 connectionTimeout=2s");
@@ -308,9 +294,8 @@ static void a_paused_pool_does_nothing_until_it_resumes(void **unused)
     close_pool_world(world);
 }
 
-static void a_pool_larger_than_the_database_allows_gets_an_error(void **unused)
+static void a_pool_larger_than_the_database_allows_gets_an_error(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1 max_connections=13");
     plain_say(world, "add client c on app-1 to=db rate=100/s maximumPoolSize=20");
     run_more_ms(world, 2000);
@@ -322,9 +307,8 @@ static void a_pool_larger_than_the_database_allows_gets_an_error(void **unused)
 
 /* --- Workers and invalid settings ------------------------------------------------------------- */
 
-static void a_worker_retries_a_message_until_its_row_is_written(void **unused)
+static void a_worker_retries_a_message_until_its_row_is_written(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add rabbitmq jobs on db-2");
     plain_say(world, "add worker w on app-1 from=jobs threads=4 calls=db maximumPoolSize=2 "
@@ -345,9 +329,8 @@ static void a_worker_retries_a_message_until_its_row_is_written(void **unused)
     close_pool_world(world);
 }
 
-static void postgres_survives_the_oom_killer_and_mysql_does_not(void **unused)
+static void postgres_survives_the_oom_killer_and_mysql_does_not(void **)
 {
-    (void)unused;
     struct world *world = open_with_database("machine small ram=100MB");
     plain_say(world, "machine medium ram=382MB");
     plain_say(world, "add postgres db on small");
@@ -365,9 +348,8 @@ static void postgres_survives_the_oom_killer_and_mysql_does_not(void **unused)
     close_pool_world(world);
 }
 
-static void lines_of_real_files_can_be_pasted(void **unused)
+static void lines_of_real_files_can_be_pasted(void **)
 {
-    (void)unused;
     struct world *world =
         open_with_database("add mariadb db on db-1 log-bin=/var/log/mysql/mariadb-bin");
     plain_say(world, "add mariadb copy on db-2 replicaof=db");
@@ -381,9 +363,8 @@ static void lines_of_real_files_can_be_pasted(void **unused)
     close_pool_world(world);
 }
 
-static void invalid_settings_are_rejected(void **unused)
+static void invalid_settings_are_rejected(void **)
 {
-    (void)unused;
     static const struct {
         const char *line;
         const struct error_code *error;
@@ -408,9 +389,8 @@ static void invalid_settings_are_rejected(void **unused)
 
 /* After changes and faults in any order, the gauges equal the sums over the connections, and
  * every request ends. */
-static void the_gauges_stay_consistent_through_changes_and_faults(void **unused)
+static void the_gauges_stay_consistent_through_changes_and_faults(void **)
 {
-    (void)unused;
     static const char *const lines[] = {"set c pool=hikari",
                                         "set c pool=plain",
                                         "set c pool=no",

@@ -87,9 +87,8 @@ static unsigned publish_messages(struct world *world, const struct member *membe
     return accepted;
 }
 
-static void each_subscriber_gets_each_message(void **unused)
+static void each_subscriber_gets_each_message(void **)
 {
-    (void)unused;
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "");
     for (unsigned i = 0; i < MEMBERS; i++)
@@ -107,9 +106,8 @@ static void each_subscriber_gets_each_message(void **unused)
 }
 
 /* Messages published while the subscriber is disconnected are confirmed but never reach it. */
-static void an_exclusive_queue_ends_with_its_connection(void **unused)
+static void an_exclusive_queue_ends_with_its_connection(void **)
 {
-    (void)unused;
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "");
     for (unsigned i = 0; i < MEMBERS; i++)
@@ -131,9 +129,8 @@ static void an_exclusive_queue_ends_with_its_connection(void **unused)
 
 /* The subscriber keeps its connection, the memory alarm blocks publishers, and everything
  * arrives once it reads again. */
-static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **unused)
+static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **)
 {
-    (void)unused;
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "vm_memory_high_watermark=0.2 heartbeat=0s");
     unsigned sent = 0;
@@ -159,9 +156,8 @@ static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **unus
 }
 
 /* A dead broker loses its queued messages and frees its memory. */
-static void queued_messages_are_lost_with_the_broker(void **unused)
+static void queued_messages_are_lost_with_the_broker(void **)
 {
-    (void)unused;
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "startup=1s");
     for (unsigned i = 0; i < MEMBERS; i++)

@@ -248,31 +248,27 @@ static void check_all_seeds(void)
                     sums[3] > (uses_quorum_queue ? 20 : 50));
 }
 
-static void no_message_is_unaccounted_for(void **unused)
+static void no_message_is_unaccounted_for(void **)
 {
-    (void)unused;
     check_all_seeds();
 }
 
-static void no_message_of_a_quorum_queue_is_unaccounted_for(void **unused)
+static void no_message_of_a_quorum_queue_is_unaccounted_for(void **)
 {
-    (void)unused;
     uses_quorum_queue = true;
     check_all_seeds();
     uses_quorum_queue = false;
 }
 
-static void no_message_routed_through_another_broker_is_unaccounted_for(void **unused)
+static void no_message_routed_through_another_broker_is_unaccounted_for(void **)
 {
-    (void)unused;
     uses_cluster = true;
     check_all_seeds();
     uses_cluster = false;
 }
 
-static void no_dead_letter_is_unaccounted_for(void **unused)
+static void no_dead_letter_is_unaccounted_for(void **)
 {
-    (void)unused;
     uses_dead_letters = true;
     check_all_seeds();
     uses_quorum_queue = true;

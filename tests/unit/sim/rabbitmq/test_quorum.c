@@ -44,9 +44,8 @@ static int64_t measure_confirm_gap_ms(struct world *world, int64_t max_ms)
     return ms;
 }
 
-static void the_first_node_leads_and_all_nodes_have_all_messages(void **unused)
+static void the_first_node_leads_and_all_nodes_have_all_messages(void **)
 {
-    (void)unused;
     struct world *world = open_three("count=500");
     plain_run_ms(world, 8000);
     assert_text_metric(world, "mq3.leader", "mq");
@@ -63,9 +62,8 @@ static void the_first_node_leads_and_all_nodes_have_all_messages(void **unused)
     plain_close(world);
 }
 
-static void a_killed_leader_is_replaced_quickly(void **unused)
+static void a_killed_leader_is_replaced_quickly(void **)
 {
-    (void)unused;
     struct world *world = open_three("");
     plain_run_ms(world, 6000);
     plain_say(world, "kill mq");
@@ -85,9 +83,8 @@ static void a_killed_leader_is_replaced_quickly(void **unused)
     plain_close(world);
 }
 
-static void a_frozen_node_is_detected_by_polling(void **unused)
+static void a_frozen_node_is_detected_by_polling(void **)
 {
-    (void)unused;
     struct world *world = open_three("");
     plain_run_ms(world, 6000);
     plain_say(world, "pause mq");
@@ -102,9 +99,8 @@ static void a_frozen_node_is_detected_by_polling(void **unused)
 }
 
 /* Publishers get neither a confirm nor an error until a node is back. */
-static void without_a_majority_publishers_get_no_response(void **unused)
+static void without_a_majority_publishers_get_no_response(void **)
 {
-    (void)unused;
     struct world *world = open_three("");
     plain_run_ms(world, 6000);
     plain_say(world, "kill mq");

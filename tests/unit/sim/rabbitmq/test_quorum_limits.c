@@ -45,9 +45,8 @@ static void assert_on_all_nodes(struct world *world, const char *metric, int64_t
 }
 
 /* All messages are confirmed, and the oldest are dropped. */
-static void drop_head_keeps_the_newest(void **unused)
+static void drop_head_keeps_the_newest(void **)
 {
-    (void)unused;
     struct world *world = open_three("max-length=10", "rate=100/s count=15");
     plain_run_ms(world, 4000);
     same(world, "orders.acked", 15);
@@ -62,9 +61,8 @@ static void drop_head_keeps_the_newest(void **unused)
 
 /* Once the queue exceeds its limit, publishing is rejected until a fifth of the limit is free
  * (rabbit_fifo.erl). */
-static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
+static void reject_publish_refuses_until_a_fifth_is_free(void **)
 {
-    (void)unused;
     struct world *world =
         open_three("max-length=10 overflow=reject-publish", "rate=10/s count=30 retry=0");
     plain_run_ms(world, 7000);
@@ -85,9 +83,8 @@ static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
     check_and_close(world);
 }
 
-static void messages_expire_after_their_ttl(void **unused)
+static void messages_expire_after_their_ttl(void **)
 {
-    (void)unused;
     struct world *world = open_three("message-ttl=500ms", "rate=1000/s count=5");
     plain_run_ms(world, 3480);
     assert_on_all_nodes(world, "ready", 5);
@@ -97,9 +94,8 @@ static void messages_expire_after_their_ttl(void **unused)
     check_and_close(world);
 }
 
-static void dead_letters_are_forwarded_by_the_leader(void **unused)
+static void dead_letters_are_forwarded_by_the_leader(void **)
 {
-    (void)unused;
     struct world *world = open_three("max-length=2 dead-letter=dead", "rate=100/s count=10");
     plain_run_ms(world, 4000);
     assert_on_all_nodes(world, "ready", 2);
@@ -110,9 +106,8 @@ static void dead_letters_are_forwarded_by_the_leader(void **unused)
 }
 
 /* Processed messages leave the log, so a node that was away gets a snapshot instead. */
-static void the_log_is_truncated(void **unused)
+static void the_log_is_truncated(void **)
 {
-    (void)unused;
     struct world *world = open_three("", "rate=2000/s count=60000 value=100B");
     plain_say(world, "add worker mail on mail-1 from=mq,mq3 work=1ms threads=20 prefetch=100");
     plain_run_ms(world, 8000);
@@ -135,9 +130,8 @@ static void the_log_is_truncated(void **unused)
 
 /* Bodies are on disk. Only 32 bytes per message stay in memory, plus the log's current file
  * until it is full. */
-static void memory_follows_the_log_and_not_the_queue(void **unused)
+static void memory_follows_the_log_and_not_the_queue(void **)
 {
-    (void)unused;
     struct world *world = open_three("", "rate=2000/s count=20000 value=20KB timeout=1h");
     plain_run_ms(world, 20000);
     same(world, "mq.ready", 20000);
@@ -148,9 +142,8 @@ static void memory_follows_the_log_and_not_the_queue(void **unused)
     check_and_close(world);
 }
 
-static void queue_settings_are_set_on_the_first_broker(void **unused)
+static void queue_settings_are_set_on_the_first_broker(void **)
 {
-    (void)unused;
     struct world *world = open_three("max-length=10", "rate=0/s");
     assert_int_equal(plain_try(world, "set mq2 max-length=5").id, ERROR_QUEUE_OF);
     plain_say(world, "set mq2 max-length=10");

@@ -32,9 +32,8 @@ static void close_queue(struct world *world)
 }
 
 /* rabbit.consumer-dies.1: the other worker gets messages 10 to 19, then 0 to 9. */
-static void a_dead_workers_messages_are_requeued_at_their_positions(void **unused)
+static void a_dead_workers_messages_are_requeued_at_their_positions(void **)
 {
-    (void)unused;
     struct world *world = open_queue("", "rate=1000/s count=20 keys=1", "work=10s prefetch=10");
     plain_run_ms(world, 100);
     plain_say(world, "add worker other on mail-2 from=mq work=5ms prefetch=10");
@@ -53,9 +52,8 @@ static void a_dead_workers_messages_are_requeued_at_their_positions(void **unuse
     close_queue(world);
 }
 
-static void without_a_prefetch_limit_one_worker_holds_all_messages(void **unused)
+static void without_a_prefetch_limit_one_worker_holds_all_messages(void **)
 {
-    (void)unused;
     struct world *world = open_queue("", "rate=10000/s count=5000", "work=1h prefetch=0");
     plain_run_ms(world, 2000);
     plain_say(world, "add worker other on mail-2 from=mq work=1ms");
@@ -67,9 +65,8 @@ static void without_a_prefetch_limit_one_worker_holds_all_messages(void **unused
 }
 
 /* Detection takes two consecutive checks without any data, which is 2 to 3 heartbeats. */
-static void a_frozen_worker_is_detected_by_its_heartbeat(void **unused)
+static void a_frozen_worker_is_detected_by_its_heartbeat(void **)
 {
-    (void)unused;
     struct world *world = open_queue("heartbeat=4s", "rate=100/s count=5", "work=1h prefetch=10");
     plain_run_ms(world, 21500);
     plain_say(world, "pause mail");
@@ -82,9 +79,8 @@ static void a_frozen_worker_is_detected_by_its_heartbeat(void **unused)
 }
 
 /* The broker checks once a minute. */
-static void a_worker_that_never_acks_loses_its_channel(void **unused)
+static void a_worker_that_never_acks_loses_its_channel(void **)
 {
-    (void)unused;
     struct world *world = open_queue("consumer_timeout=5s", "rate=100/s count=3",
                                      "work=1h prefetch=10 recovery_interval=1h");
     plain_run_ms(world, 59000);
@@ -95,9 +91,8 @@ static void a_worker_that_never_acks_loses_its_channel(void **unused)
 }
 
 /* Its acks reach the broker before it exits, so nothing is processed twice. */
-static void a_stopped_worker_finishes_its_current_messages(void **unused)
+static void a_stopped_worker_finishes_its_current_messages(void **)
 {
-    (void)unused;
     struct world *world = open_queue("", "rate=500/s count=1000", "work=20ms threads=4");
     plain_run_ms(world, 1009);
     plain_say(world, "stop mail");
@@ -112,9 +107,8 @@ static void a_stopped_worker_finishes_its_current_messages(void **unused)
 }
 
 /* rabbit.alarm.1: there is no error, publishers block, consumers continue and nothing is lost. */
-static void an_alarm_blocks_only_publishers(void **unused)
+static void an_alarm_blocks_only_publishers(void **)
 {
-    (void)unused;
     struct world *world = open_queue("", "rate=200/s confirms=yes timeout=1h", "work=10ms");
     plain_run_ms(world, 10000);
     plain_say(world, "set mq vm_memory_high_watermark=0.01");
@@ -135,9 +129,8 @@ static void an_alarm_blocks_only_publishers(void **unused)
 
 /* rabbit.dead-letter.1: unacknowledged messages do not expire, and expired messages are
  * forwarded. */
-static void expired_messages_go_to_the_dead_letter_queue(void **unused)
+static void expired_messages_go_to_the_dead_letter_queue(void **)
 {
-    (void)unused;
     struct world *world =
         open_queue("message-ttl=500ms", "rate=100/s count=30", "work=1h prefetch=10");
     plain_say(world, "add rabbitmq dead on mq-1");
@@ -156,9 +149,8 @@ static void expired_messages_go_to_the_dead_letter_queue(void **unused)
 }
 
 /* After the queue has been idle for 0.2 s, all its messages are in its files (rabbit.journal.1). */
-static void the_index_is_written_when_the_queue_is_idle(void **unused)
+static void the_index_is_written_when_the_queue_is_idle(void **)
 {
-    (void)unused;
     for (unsigned was_idle = 0; was_idle < 2; was_idle++) {
         struct world *world = open_queue("", "rate=1000/s count=1000", NULL);
         plain_run_ms(world, was_idle != 0 ? 1300 : 1010);
@@ -174,9 +166,8 @@ static void the_index_is_written_when_the_queue_is_idle(void **unused)
     }
 }
 
-static void rabbitmqctl_lists_the_queue(void **unused)
+static void rabbitmqctl_lists_the_queue(void **)
 {
-    (void)unused;
     char output[400];
     struct text text = TEXT(output);
     struct command command;
@@ -194,9 +185,8 @@ static void rabbitmqctl_lists_the_queue(void **unused)
     close_queue(world);
 }
 
-static void both_names_of_a_kind_are_accepted(void **unused)
+static void both_names_of_a_kind_are_accepted(void **)
 {
-    (void)unused;
     struct world *world = open_queue("", "rate=100/s count=30", NULL);
     plain_say(world, "add queue second on mq-1");
     assert_int_equal(plain_try(world, "add consumer mail on mail-1 from=second,mq").id,
@@ -210,9 +200,8 @@ static void both_names_of_a_kind_are_accepted(void **unused)
 }
 
 /* A kill loses the messages that were reported as at risk. */
-static void at_risk_predicts_what_a_kill_loses(void **unused)
+static void at_risk_predicts_what_a_kill_loses(void **)
 {
-    (void)unused;
     for (unsigned ms = 300; ms < 1500; ms += 170) {
         struct world *world = open_queue("", "rate=900/s count=900", NULL);
         plain_run_ms(world, ms);

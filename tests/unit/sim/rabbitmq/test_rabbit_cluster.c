@@ -63,10 +63,9 @@ static const unsigned orders[6][NODES] = {{1, 2, 3}, {1, 3, 2}, {2, 1, 3},
 
 /* Only the last node to stop may start alone. The others wait for it and then start without
  * intervention. */
-static void the_last_node_to_stop_must_start_first(void **unused)
+static void the_last_node_to_stop_must_start_first(void **)
 {
     static const char *const stop_commands[] = {"stop mq", "kill mq", "power-cut host-"};
-    (void)unused;
     for (unsigned i = 0; i < 6 * 3; i++) {
         const unsigned *order = orders[i % 6];
         bool is_power_cut = i / 6 == 2;
@@ -95,9 +94,8 @@ static void the_last_node_to_stop_must_start_first(void **unused)
 }
 
 /* No node saw another one stop, so each waits for all the others. */
-static void after_a_total_power_cut_each_node_waits_for_the_others(void **unused)
+static void after_a_total_power_cut_each_node_waits_for_the_others(void **)
 {
-    (void)unused;
     struct world *world = open_cluster("quorum");
     for (unsigned i = 1; i <= NODES; i++)
         run_on_node(world, "power-cut host-", i);
@@ -113,9 +111,8 @@ static void after_a_total_power_cut_each_node_waits_for_the_others(void **unused
 }
 
 /* A node makes ten attempts of 30 s if it reaches another node, and twenty if it reaches none. */
-static void a_node_exits_when_its_wait_for_the_others_times_out(void **unused)
+static void a_node_exits_when_its_wait_for_the_others_times_out(void **)
 {
-    (void)unused;
     struct world *world = open_cluster("classic");
     for (unsigned i = 1; i <= NODES; i++) {
         run_on_node(world, "stop mq", i);
@@ -141,9 +138,8 @@ static void a_node_exits_when_its_wait_for_the_others_times_out(void **unused)
 }
 
 /* force_boot is the remedy if the last node is permanently gone. */
-static void force_boot_starts_a_waiting_node(void **unused)
+static void force_boot_starts_a_waiting_node(void **)
 {
-    (void)unused;
     struct world *world = open_cluster("classic");
     plain_say(world,
               "add client orders on shop to=mq1 op=publish rate=100/s count=50 confirms=yes");
@@ -203,9 +199,8 @@ static void partition_first_node(struct world *world, uint64_t ms)
     plain_say(world, "heal all");
 }
 
-static void a_short_fault_leaves_no_partition(void **unused)
+static void a_short_fault_leaves_no_partition(void **)
 {
-    (void)unused;
     struct world *world = open_with_publishers("classic");
     partition_first_node(world, 40000);
     run_more_ms(world, 60000);
@@ -217,9 +212,8 @@ static void a_short_fault_leaves_no_partition(void **unused)
 
 /* A restarted node has the queue in its tables again, and restarting the queue's own node
  * restores it on all nodes. */
-static void after_a_long_fault_the_cluster_stays_split(void **unused)
+static void after_a_long_fault_the_cluster_stays_split(void **)
 {
-    (void)unused;
     for (unsigned node = 1; node <= NODES; node++) {
         struct world *world = open_with_publishers("classic");
         partition_first_node(world, 100000);
@@ -238,9 +232,8 @@ static void after_a_long_fault_the_cluster_stays_split(void **unused)
     }
 }
 
-static void a_node_that_was_frozen_for_long_is_partitioned_too(void **unused)
+static void a_node_that_was_frozen_for_long_is_partitioned_too(void **)
 {
-    (void)unused;
     for (unsigned pause_s = 40; pause_s <= 100; pause_s += 60) {
         struct world *world = open_with_publishers("classic");
         char line[40];
@@ -256,9 +249,8 @@ static void a_node_that_was_frozen_for_long_is_partitioned_too(void **unused)
 
 /* mq3 reaches both nodes but still loses one of them: the node that noticed the partition first
  * deleted the queue from its tables and disconnects. */
-static void one_lost_connection_partitions_three_nodes(void **unused)
+static void one_lost_connection_partitions_three_nodes(void **)
 {
-    (void)unused;
     struct world *world = open_with_publishers("classic");
     plain_say(world, "cut host-1 host-2");
     run_more_ms(world, 80000);
@@ -276,9 +268,8 @@ static void one_lost_connection_partitions_three_nodes(void **unused)
 
 /* Raft does not depend on those tables, so two nodes continue and the third rejoins soon after
  * the fault. */
-static void a_quorum_queue_heals_by_itself(void **unused)
+static void a_quorum_queue_heals_by_itself(void **)
 {
-    (void)unused;
     struct world *world = open_with_publishers("quorum");
     partition_first_node(world, 150000);
     run_more_ms(world, 10000);
@@ -308,9 +299,8 @@ static void set_partition_handling(struct world *world, const char *mode)
 }
 
 /* The minority node rejects its clients, and recovers ten seconds after the network does. */
-static void the_minority_pauses(void **unused)
+static void the_minority_pauses(void **)
 {
-    (void)unused;
     for (unsigned quorum = 0; quorum < 2; quorum++) {
         struct world *world = open_with_publishers(quorum != 0 ? "quorum" : "classic");
         set_partition_handling(world, "pause_minority");
@@ -331,9 +321,8 @@ static void the_minority_pauses(void **unused)
 }
 
 /* One node of two is not a majority. */
-static void pause_minority_pauses_the_survivor_of_two_nodes(void **unused)
+static void pause_minority_pauses_the_survivor_of_two_nodes(void **)
 {
-    (void)unused;
     struct world *world = open_cluster("classic");
     plain_say(world, "remove mq3");
     plain_say(world, "set mq1 cluster_partition_handling=pause_minority");
@@ -348,9 +337,8 @@ static void pause_minority_pauses_the_survivor_of_two_nodes(void **unused)
 }
 
 /* The side with fewer clients restarts and loses none of its messages. */
-static void autoheal_restarts_the_smaller_partition(void **unused)
+static void autoheal_restarts_the_smaller_partition(void **)
 {
-    (void)unused;
     for (unsigned has_extra_clients = 0; has_extra_clients < 2; has_extra_clients++) {
         struct world *world = open_with_publishers("classic");
         set_partition_handling(world, "autoheal");
@@ -379,9 +367,8 @@ static void autoheal_restarts_the_smaller_partition(void **unused)
 }
 
 /* The manual fix restarts the RabbitMQ application, not the process. */
-static void stop_app_and_start_app_repair_a_partition(void **unused)
+static void stop_app_and_start_app_repair_a_partition(void **)
 {
-    (void)unused;
     struct world *world = open_with_publishers("classic");
     partition_first_node(world, 100000);
     run_more_ms(world, 10000);

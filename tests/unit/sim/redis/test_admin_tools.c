@@ -18,9 +18,8 @@ static struct world *open_replicated_world(const char *command)
 
 #define WRITER "add client orders on app-1 to=cache op=set rate=200/s arrival=constant"
 
-static void a_pause_holds_writes_and_loses_none(void **unused)
+static void a_pause_holds_writes_and_loses_none(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world(WRITER);
     answers(world, "CLIENT PAUSE 400 WRITE", "OK");
     int64_t before = plain_metric(world, "orders.acked");
@@ -38,9 +37,8 @@ static void a_pause_holds_writes_and_loses_none(void **unused)
 }
 
 /* CLIENT PAUSE ALL also blocks UNPAUSE until the pause ends, as in redis-server 7.0.15. */
-static void pause_all_also_blocks_unpause(void **unused)
+static void pause_all_also_blocks_unpause(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     answers(world, "CLIENT PAUSE 400", "OK");
     answers(world, "CLIENT UNPAUSE", "(blocked: the reply will appear in the log)");
@@ -54,9 +52,8 @@ static void pause_all_also_blocks_unpause(void **unused)
     plain_close(world);
 }
 
-static void a_manual_failover_loses_nothing(void **unused)
+static void a_manual_failover_loses_nothing(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world(WRITER);
     answers(world, "FAILOVER TO copy 6379 TIMEOUT 5000", "OK");
     answers(world, "FAILOVER", "(error) ERR FAILOVER already in progress.");
@@ -82,9 +79,8 @@ static void a_manual_failover_loses_nothing(void **unused)
 }
 
 /* An unreachable replica never catches up, so clients wait and then continue. */
-static void a_failover_that_cannot_finish_is_aborted(void **unused)
+static void a_failover_that_cannot_finish_is_aborted(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world(WRITER);
     plain_say(world, "pause copy");
     run_more_ms(world, 100);
@@ -103,9 +99,8 @@ static void a_failover_that_cannot_finish_is_aborted(void **unused)
     plain_close(world);
 }
 
-static void a_killed_client_reconnects(void **unused)
+static void a_killed_client_reconnects(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world(WRITER);
     int64_t before = plain_metric(world, "cache.total_connections_received");
     assert_non_null(strstr(ask(world, "CLIENT LIST TYPE normal"), " name=orders "));
@@ -121,14 +116,13 @@ static void a_killed_client_reconnects(void **unused)
 }
 
 /* The expected values are the growth of `used_memory` in redis-server 7.0.15 after each push. */
-static void a_list_uses_as_much_memory_as_in_redis(void **unused)
+static void a_list_uses_as_much_memory_as_in_redis(void **)
 {
     static const struct {
         int elements;
         const char *prefix;
         int64_t usage, used;
     } rows[] = {{1, "a", 144, 168}, {100, "", 352, 376}, {1000, "el1", 8320, 8344}};
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=no");
     answers(world, "SET warm 1", "OK");
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -151,9 +145,8 @@ static void a_list_uses_as_much_memory_as_in_redis(void **unused)
 }
 
 /* A job queue survives a crash and is replicated, and a full Redis accepts no more jobs. */
-static void a_queue_is_persisted_replicated_and_rejected_when_full(void **unused)
+static void a_queue_is_persisted_replicated_and_rejected_when_full(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world("set cache appendonly=yes");
     answers(world, "BLMOVE jobs working LEFT RIGHT 0",
             "(blocked: the reply will appear in the log)");
@@ -183,9 +176,8 @@ static void a_queue_is_persisted_replicated_and_rejected_when_full(void **unused
 }
 
 /* REMOVE and MONITOR survive a restart, and clients that ask a Sentinel follow its answer. */
-static void a_reconfigured_sentinel_keeps_its_new_master(void **unused)
+static void a_reconfigured_sentinel_keeps_its_new_master(void **)
 {
-    (void)unused;
     struct world *world = open_replicated_world("add sentinel s1 on app-1 watch=cache quorum=1");
     plain_say(world, "add client users on app-1 via=s1 op=get rate=20/s timeout=500ms");
     run_more_ms(world, 1000);
@@ -208,13 +200,12 @@ static void a_reconfigured_sentinel_keeps_its_new_master(void **unused)
     plain_close(world);
 }
 
-static void slow_operations_are_recorded(void **unused)
+static void slow_operations_are_recorded(void **)
 {
     static const char expected_slowlog[] =
         "1) 1) (integer) 0\n   2) (integer) 1\n   3) (integer) 20000\n"
         "   4) 1) \"DEBUG\"\n      2) \"SLEEP\"\n      3) \"0.02\"\n"
         "   5) \"127.0.0.1:0\"\n   6) \"\"";
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes appendfsync=always");
     run_more_ms(world, 1000);
     answers(world, "CONFIG SET latency-monitor-threshold 5", "OK");
@@ -241,12 +232,11 @@ static void slow_operations_are_recorded(void **unused)
     plain_close(world);
 }
 
-static void work_that_grows_with_the_data_is_recorded(void **unused)
+static void work_that_grows_with_the_data_is_recorded(void **)
 {
     static const char *const commands[][2] = {{"KEYS products::*", "\"KEYS\""},
                                               {"SCAN 0 MATCH none COUNT 99999", "\"SCAN\""},
                                               {"BGSAVE", "\"BGSAVE\""}};
-    (void)unused;
     struct world *world = store_world("save=\"\" dataset=550MB");
     answers(world, "CONFIG SET latency-monitor-threshold 1 slowlog-log-slower-than 1000", "OK");
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {

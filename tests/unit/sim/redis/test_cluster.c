@@ -5,9 +5,8 @@
 /* Tier: ci, costly, cost=10. */
 #include "tests/unit/fixtures/cluster_fixture.h"
 
-static void clients_spread_their_keys_and_follow_redirects(void **unused)
+static void clients_spread_their_keys_and_follow_redirects(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(6, "cluster-node-timeout=2000");
     plain_say(world, "add client orders on app-1 via=n1,n2,n3 op=set rate=600/s "
                      "arrival=constant connections=300");
@@ -35,9 +34,8 @@ static void clients_spread_their_keys_and_follow_redirects(void **unused)
     plain_close(world);
 }
 
-static void servers_find_the_node_of_each_key(void **unused)
+static void servers_find_the_node_of_each_key(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(7, "cluster-node-timeout=2000");
     plain_say(world, "add server web on app-1 via=n4,n1 calls_op=set calls_keys=unique "
                      "calls_timeout=500ms calls_connections=20");
@@ -69,9 +67,8 @@ static bool has_role_after_failover(struct world *world, const char *option, con
 }
 
 /* With two of three masters down, no election can succeed, not even a manual one. */
-static void a_takeover_needs_no_votes(void **unused)
+static void a_takeover_needs_no_votes(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(9, "cluster-node-timeout=2000 appendonly=yes");
     plain_say(world, "add client orders on app-1 via=n3,n4,n5 op=set rate=300/s connections=50 "
                      "timeout=200ms");
@@ -101,9 +98,8 @@ static void a_takeover_needs_no_votes(void **unused)
 
 /* Both a manual failover and a shutdown pause writes, which resume only when neither is in
  * progress. */
-static void writes_stay_paused_until_both_reasons_end(void **unused)
+static void writes_stay_paused_until_both_reasons_end(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(8, "cluster-node-timeout=60000");
     plain_say(world, "add client orders on app-1 via=n2 op=set rate=20000/s arrival=constant "
                      "connections=200 timeout=20s");
@@ -125,9 +121,8 @@ static void writes_stay_paused_until_both_reasons_end(void **unused)
 
 /* An isolated master keeps responding until cluster-node-timeout, and the writes that it accepts
  * until then are lost. */
-static void an_isolated_master_stops_serving(void **unused)
+static void an_isolated_master_stops_serving(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(3, "cluster-node-timeout=2000 appendonly=yes");
     plain_say(world, "add client near on redis-2 via=n2 op=set rate=300/s connections=50 "
                      "timeout=200ms");
@@ -154,9 +149,8 @@ static void an_isolated_master_stops_serving(void **unused)
     plain_close(world);
 }
 
-static void a_restarted_node_reads_nodes_conf(void **unused)
+static void a_restarted_node_reads_nodes_conf(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(4, "cluster-node-timeout=2000 appendonly=yes");
     for (unsigned round = 0; round < 2; round++)
         for (unsigned i = 1; i <= NODES; i++) {
@@ -183,9 +177,8 @@ static void a_restarted_node_reads_nodes_conf(void **unused)
     plain_close(world);
 }
 
-static void a_spare_replica_migrates_to_an_orphaned_master(void **unused)
+static void a_spare_replica_migrates_to_an_orphaned_master(void **)
 {
-    (void)unused;
     struct world *world = plain_open();
     plain_say(world, "seed 5");
     for (unsigned i = 1; i <= 7; i++) {
@@ -209,7 +202,7 @@ static void a_spare_replica_migrates_to_an_orphaned_master(void **unused)
     plain_close(world);
 }
 
-static void mistakes_are_reported(void **unused)
+static void mistakes_are_reported(void **)
 {
     static const struct {
         const char *line;
@@ -229,7 +222,6 @@ static void mistakes_are_reported(void **unused)
         {"cluster create n1,n2,n3 replicas=n4", ERROR_NONE},
         {"cluster create n1,n2,n3", ERROR_CLUSTER_NOT_EMPTY},
     };
-    (void)unused;
     struct world *world = plain_open();
     for (unsigned i = 1; i <= 4; i++) {
         char line[120];

@@ -210,9 +210,8 @@ static void assert_settled(struct world *world, unsigned long long seed)
                  (long long)masters, (long long)keys, (long long)expected_keys);
 }
 
-static void the_ledger_adds_up_after_an_hour_of_faults(void **unused)
+static void the_ledger_adds_up_after_an_hour_of_faults(void **)
 {
-    (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         uint64_t rng_state = seed * 0x2545F4914F6CDD1Dull, timeout_ms;
         struct world *world = build(seed, &rng_state, &timeout_ms), *copy = plain_open();

@@ -22,7 +22,7 @@ static uint32_t known_nodes(const struct world *world, const char *name)
     return cluster_known_nodes(world, component_find(world, name));
 }
 
-static void wrong_arguments_get_redis_errors(void **unused)
+static void wrong_arguments_get_redis_errors(void **)
 {
     static const char *const rows[][3] = {
         {"tell n1 CLUSTER MEET redis-2 6379", NULL, "Invalid node address specified: redis-2:6379"},
@@ -43,7 +43,6 @@ static void wrong_arguments_get_redis_errors(void **unused)
         {CLI "add-node redis-4:6379 redis-1:6379", NULL, "[ERR] Node redis-4:6379 is not empty."},
         {CLI "del-node redis-1:6379", "n2", "[ERR] Node 10.0.0.3:6379 is not empty! Reshard"},
         {CLI "call redis-1:6379 GET foo", NULL, "redis-1:6379: MOVED 12182 10.0.0.4:6379\n\n"}};
-    (void)unused;
     struct world *world = cluster_world(1, "");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         expect_output(world, rows[i][0], rows[i][1] != NULL ? ID(rows[i][1]) : "", rows[i][2]);
@@ -53,9 +52,8 @@ static void wrong_arguments_get_redis_errors(void **unused)
     plain_close(world);
 }
 
-static void useless_handshakes_are_dropped(void **unused)
+static void useless_handshakes_are_dropped(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "cluster-node-timeout=2s");
     plain_say(world, "tell n1 CLUSTER MEET 10.0.0.3 6379");
     plain_say(world, "tell n1 CLUSTER MEET 10.0.0.99 6379");
@@ -70,9 +68,8 @@ static void useless_handshakes_are_dropped(void **unused)
     plain_close(world);
 }
 
-static void a_forgotten_master_returns_after_the_ban(void **unused)
+static void a_forgotten_master_returns_after_the_ban(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "cluster-node-timeout=5s");
     expect_output(world, "tell n6 CLUSTER FORGET", ID("n1"), "OK");
     expect_output(world, "tell n6 GET bar", "", "CLUSTERDOWN Hash slot not served");
@@ -85,9 +82,8 @@ static void a_forgotten_master_returns_after_the_ban(void **unused)
     plain_close(world);
 }
 
-static void a_deleted_replica_can_join_again(void **unused)
+static void a_deleted_replica_can_join_again(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "cluster-node-timeout=2s");
     plain_say(world, "tell n1 SET bar 1");
     plain_run_ms(world, 3100);
@@ -108,10 +104,9 @@ static void a_deleted_replica_can_join_again(void **unused)
     plain_close(world);
 }
 
-static void replicas_avoid_the_host_of_their_master(void **unused)
+static void replicas_avoid_the_host_of_their_master(void **)
 {
     char line[100];
-    (void)unused;
     struct world *world = plain_open();
     plain_say(world, "machine app-1");
     plain_say(world, "machine a");
@@ -131,9 +126,8 @@ static void replicas_avoid_the_host_of_their_master(void **unused)
     plain_close(world);
 }
 
-static void only_a_hard_reset_changes_the_epoch_and_loses_the_address(void **unused)
+static void only_a_hard_reset_changes_the_epoch_and_loses_the_address(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "cluster-node-timeout=2s");
     plain_say(world, "tell n3 CLUSTER RESET");
     expect_output(world, "tell n3 CLUSTER INFO", "", "cluster_my_epoch:3");

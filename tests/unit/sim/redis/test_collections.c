@@ -97,9 +97,8 @@ static void model_run(struct region *region, uint64_t seed, uint32_t member_coun
     assert_true(region->arena_live == live); /* All memory was freed. */
 }
 
-static void the_hash_table_matches_the_reference_model(void **unused)
+static void the_hash_table_matches_the_reference_model(void **)
 {
-    (void)unused;
     struct world *world = plain_open();
     for (uint64_t seed = 1; seed <= 4; seed++) {
         model_run(&world->region, seed, MAX_MEMBERS, false);
@@ -122,9 +121,8 @@ static uint32_t record_scanned_fields(const char *reply, bool seen[MAX_MEMBERS])
 }
 
 /* Fields 0 to 599 stay, while others are added and removed between the steps. */
-static void a_scan_misses_no_field_that_stays(void **unused)
+static void a_scan_misses_no_field_that_stays(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=no");
     struct dice rng = {7};
     char command[200];
@@ -217,9 +215,8 @@ static int64_t rewritten_bytes(struct world *world)
     return plain_metric(world, "cache.aof_base_size");
 }
 
-static void collections_have_the_same_sizes_as_in_redis(void **unused)
+static void collections_have_the_same_sizes_as_in_redis(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes aof-use-rdb-preamble=no");
     run_more_ms(world, 1000);
     answers(world, "SET warm 1", "OK");
@@ -242,7 +239,7 @@ static void collections_have_the_same_sizes_as_in_redis(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void collections_are_persisted_and_replicated(void **unused)
+static void collections_are_persisted_and_replicated(void **)
 {
     static const char *const queries[] = {"HGETALL h", "SMEMBERS s", "SMEMBERS drawn", "SMEMBERS i",
                                           "SCARD moved"};
@@ -263,7 +260,6 @@ static void collections_are_persisted_and_replicated(void **unused)
                                          "SADD gone 1 2",
                                          "SPOP gone 2"};
     char before[5][400];
-    (void)unused;
     struct world *world =
         store_world("save=\"\" appendonly=yes appendfsync=always repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");

@@ -83,14 +83,13 @@ static void assert_same_reply(const struct twins *pair, const char *line)
         fail_msg("`%s` gave `%.80s` on the counted keys", line, counted);
 }
 
-static void commands_and_restarts_give_the_same_replies(void **state)
+static void commands_and_restarts_give_the_same_replies(void **)
 {
     static const char *const commands[][2] = {{"STRLEN", ""},    {"EXISTS", ""},  {"DEL", ""},
                                               {"SET", " short"}, {"TYPE", ""},    {"TTL", ""},
                                               {"EXPIRE", " 2"},  {"APPEND", " x"}};
     static const char *const events[] = {"tell cache BGSAVE", "tell cache BGREWRITEAOF",
                                          "restart cache", "tell cache DBSIZE"};
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stream random = stream_of(seed, "dataset", "commands");
         const struct twins pair = open_pair(&random, seed % 2);
@@ -112,9 +111,8 @@ static void commands_and_restarts_give_the_same_replies(void **state)
     }
 }
 
-static void counted_overwrites_cost_the_same_as_a_clients(void **state)
+static void counted_overwrites_cost_the_same_as_a_clients(void **)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stream random = stream_of(seed, "dataset", "overwrites");
         const struct twins pair = open_pair(&random, true);
@@ -139,10 +137,9 @@ static void counted_overwrites_cost_the_same_as_a_clients(void **state)
     }
 }
 
-static void a_replica_receives_the_whole_range(void **state)
+static void a_replica_receives_the_whole_range(void **)
 {
     struct world *world = open_store("dataset=1GB overwrites=1000/s repl-diskless-sync-delay=0");
-    (void)state;
     plain_say(world, "add store copy on redis-2 save=\"\" replicaof=cache");
     run_more_ms(world, 30000);
     same(world, "copy.keys", plain_metric(world, "cache.keys"));
@@ -150,11 +147,10 @@ static void a_replica_receives_the_whole_range(void **state)
     plain_close(world);
 }
 
-static void a_restart_without_persistence_reports_the_lost_keys(void **state)
+static void a_restart_without_persistence_reports_the_lost_keys(void **)
 {
     struct world *world = open_store("dataset=2GB overwrites=1000/s");
     int64_t keys = plain_metric(world, "cache.keys");
-    (void)state;
     plain_say(world, "kill cache");
     plain_say(world, "start cache");
     run_more_ms(world, 5000);
@@ -163,10 +159,9 @@ static void a_restart_without_persistence_reports_the_lost_keys(void **state)
     plain_close(world);
 }
 
-static void one_set_applies_all_its_settings_to_the_dataset(void **state)
+static void one_set_applies_all_its_settings_to_the_dataset(void **)
 {
     struct world *world = open_store("appendonly=yes");
-    (void)state;
     plain_say(
         world,
         "set cache dataset=1GB dataset_value=10KB dataset_aof_growth=50% compression_ratio=60%");
@@ -177,11 +172,10 @@ static void one_set_applies_all_its_settings_to_the_dataset(void **state)
     plain_close(world);
 }
 
-static void sessions_have_names_and_ttls_that_survive_a_restart(void **state)
+static void sessions_have_names_and_ttls_that_survive_a_restart(void **)
 {
     struct world *world = open_store("dataset=1MB dataset_session_ttl=100s");
     const int64_t keys = plain_metric(world, "cache.keys");
-    (void)state;
     assert_in_range(keys, 800, 900);
     assert_non_null(strstr(plain_answer(world, "tell cache SCAN 0"), "session:f9568375"));
     assert_non_null(strstr(plain_answer(world, "tell cache INFO keyspace"), "avg_ttl=74"));
@@ -206,12 +200,11 @@ static void sessions_have_names_and_ttls_that_survive_a_restart(void **state)
     plain_close(world);
 }
 
-static void a_volatile_policy_evicts_untouched_sessions(void **state)
+static void a_volatile_policy_evicts_untouched_sessions(void **)
 {
     struct world *world =
         open_store("dataset=10MB dataset_session_ttl=1d maxmemory-policy=volatile-lru");
     const int64_t keys = plain_metric(world, "cache.keys");
-    (void)state;
     plain_say(world, "tell cache CONFIG SET maxmemory 6mb");
     run_more_ms(world, 1000);
     between(world, "cache.keys", keys * 4 / 10, keys * 6 / 10);
@@ -237,9 +230,8 @@ static int64_t measure_deletion_ns(const char *settings, const char *command)
 }
 
 /* Redis 7.0.15 took 190 to 410 ns per element, on a core of half the default speed. */
-static void deleting_a_large_set_blocks_unless_it_is_lazy(void **state)
+static void deleting_a_large_set_blocks_unless_it_is_lazy(void **)
 {
-    (void)state;
     assert_in_range(measure_deletion_ns("", "tell cache DEL big"), 1900 * US_NS, 4100 * US_NS);
     assert_in_range(measure_deletion_ns("", "tell cache UNLINK big"), 1, MS_NS);
     assert_in_range(measure_deletion_ns("lazyfree-lazy-user-del=yes", "tell cache DEL big"), 1,

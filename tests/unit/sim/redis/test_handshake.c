@@ -9,9 +9,8 @@
         "5\r\nproto\r\n:" proto "\r\n$2\r\nid\r\n:" id                                             \
         "\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n" role "\r\n$7\r\nmodules\r\n*0\r\n"
 
-static void a_connection_chooses_its_protocol(void **unused)
+static void a_connection_chooses_its_protocol(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "HELLO", GREETING("*14", "2", "3", "$6\r\nmaster"));
     assert_app_reply(world, 1, "GET none", "$-1\r\n");
@@ -30,9 +29,8 @@ static void a_connection_chooses_its_protocol(void **unused)
     plain_close(world);
 }
 
-static void auth_select_and_client_commands_reply_as_in_redis(void **unused)
+static void auth_select_and_client_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"AUTH default x", "+OK\r\n"},
         {"AUTH joe x", "-WRONGPASS invalid username-password pair or user is disabled.\r\n"},
@@ -57,9 +55,8 @@ static void auth_select_and_client_commands_reply_as_in_redis(void **unused)
 }
 
 /* A client that has turned replies off can still write. */
-static void replies_can_be_turned_off(void **unused)
+static void replies_can_be_turned_off(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     app_send(world, 1, "CLIENT REPLY SKIP");
     app_send(world, 1, "SET a 1");
@@ -73,9 +70,8 @@ static void replies_can_be_turned_off(void **unused)
 }
 
 /* Commands sent after QUIT are not executed. */
-static void a_connection_closes_after_its_last_reply(void **unused)
+static void a_connection_closes_after_its_last_reply(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     app_send(world, 1, "QUIT");
     app_send(world, 1, "SET a 1");
@@ -94,9 +90,8 @@ static void a_connection_closes_after_its_last_reply(void **unused)
     plain_close(world);
 }
 
-static void connections_are_listed_with_their_names(void **unused)
+static void connections_are_listed_with_their_names(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "CLIENT SETNAME shop", "+OK\r\n");
     assert_non_null(strstr(app_request(world, 2, "CLIENT LIST"), " name=shop "));

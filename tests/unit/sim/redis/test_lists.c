@@ -147,9 +147,8 @@ static void assert_list_matches_model(const struct region *region, const struct 
     assert_false(sequence_previous(region, &list->order, &position));
 }
 
-static void a_list_matches_the_reference_model(void **unused)
+static void a_list_matches_the_reference_model(void **)
 {
-    (void)unused;
     for (uint32_t seed = 1; seed <= 12; seed++) {
         struct fixture *fixture = fixture_open(16, 16);
         struct region *region = &fixture->region;
@@ -196,9 +195,8 @@ static void assert_received(struct world *world, uint32_t connection, const char
     assert_string_equal(app_receive(world, connection, 3), expected);
 }
 
-static void the_longest_waiting_client_is_served_first(void **unused)
+static void the_longest_waiting_client_is_served_first(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     send_blocking_command(world, 1, "BLPOP a b 0");
     send_blocking_command(world, 2, "BRPOP b a 0");
@@ -219,9 +217,8 @@ static void the_longest_waiting_client_is_served_first(void **unused)
     plain_close(world);
 }
 
-static void only_a_list_wakes_a_blocked_client(void **unused)
+static void only_a_list_wakes_a_blocked_client(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     send_blocking_command(world, 1, "BLPOP a a 0");
     send_blocking_command(world, 2, "BRPOPLPUSH b text 0");
@@ -239,9 +236,8 @@ static void only_a_list_wakes_a_blocked_client(void **unused)
     plain_close(world);
 }
 
-static void a_timeout_replies_as_redis_does(void **unused)
+static void a_timeout_replies_as_redis_does(void **)
 {
-    (void)unused;
     static const char *const lines[] = {"BLPOP a 0.2", "BRPOP a b 0.2", "BLMPOP 0.2 1 a LEFT",
                                         "BLMOVE a b LEFT LEFT 0.2", "BRPOPLPUSH a b 0.2"};
     struct world *world = external_app_world("save=");
@@ -260,9 +256,8 @@ static void a_timeout_replies_as_redis_does(void **unused)
 }
 
 /* Commands sent after a blocking command are answered after it, in order. */
-static void commands_after_a_blocking_command_wait_too(void **unused)
+static void commands_after_a_blocking_command_wait_too(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "PING", "+PONG\r\n");
     app_send(world, 1, "BLPOP a 0");
@@ -281,9 +276,8 @@ static void commands_after_a_blocking_command_wait_too(void **unused)
     plain_close(world);
 }
 
-static void a_disconnected_client_leaves_nothing_behind(void **unused)
+static void a_disconnected_client_leaves_nothing_behind(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     uint32_t id = component_find(world, "cache");
     send_blocking_command(world, 1, "BLPOP a b 0");
@@ -311,9 +305,8 @@ static void a_disconnected_client_leaves_nothing_behind(void **unused)
     plain_close(world);
 }
 
-static void becoming_a_replica_unblocks_waiting_clients(void **unused)
+static void becoming_a_replica_unblocks_waiting_clients(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store other on redis-2");
@@ -334,9 +327,8 @@ static void becoming_a_replica_unblocks_waiting_clients(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void a_restart_and_a_replica_have_the_same_list(void **unused)
+static void a_restart_and_a_replica_have_the_same_list(void **)
 {
-    (void)unused;
     static const char *const lines[] = {"RPUSH l a b c d e f g a b a",
                                         "LINSERT l BEFORE c x",
                                         "LINSERT l AFTER g \"y z\"",

@@ -38,10 +38,9 @@ struct send_order {
     uint32_t hub, count, to[SERVERS + 1];
 };
 
-static void record_recipient(void *user, struct world *world, const struct wire_segment *segment)
+static void record_recipient(void *user, struct world *, const struct wire_segment *segment)
 {
     struct send_order *send_order = user;
-    (void)world;
     if (segment->from != send_order->hub || segment->fate != WIRE_LEFT || segment->length == 0 ||
         segment->again || send_order->count > SERVERS)
         return;
@@ -50,9 +49,8 @@ static void record_recipient(void *user, struct world *world, const struct wire_
 
 /* "queue.pubsub.serving-order.1": the publisher is served first, then the subscribers from the
  * newest to the oldest. */
-static void the_newest_subscriber_is_served_first(void **unused)
+static void the_newest_subscriber_is_served_first(void **)
 {
-    (void)unused;
     struct world *world = chat(1, "0/s");
     run_more_ms(world, 100);
     struct send_order send_order = {.hub = component_find(world, "hub")};
@@ -89,9 +87,8 @@ static void record_delivery(void *user, struct world *world, const struct record
 
 /* "queue.pubsub.order.1": the messages of four publishers reach all subscribers in the same
  * order. */
-static void all_subscribers_see_the_same_order(void **unused)
+static void all_subscribers_see_the_same_order(void **)
 {
-    (void)unused;
     static struct deliveries deliveries;
     struct world *world = chat(4, "500/s");
     trace_listen(world, record_delivery, &deliveries);

@@ -82,9 +82,8 @@ static void fill(struct world *world)
     }
 }
 
-static void files_are_as_long_as_the_simulated_ones(void **unused)
+static void files_are_as_long_as_the_simulated_ones(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes");
     write_some(world, "orders", "100", 500, "op=set value=60B");
     fill(world);
@@ -111,9 +110,8 @@ static void files_are_as_long_as_the_simulated_ones(void **unused)
 
 /* A client's value identifies its write, which shows that a snapshot has the values from the
  * time it was taken. */
-static void a_snapshot_has_the_values_from_when_it_was_taken(void **unused)
+static void a_snapshot_has_the_values_from_when_it_was_taken(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     write_some(world, "early", "1", 20, "op=set value=60B");
     answers(world, "SAVE", "OK");
@@ -127,9 +125,8 @@ static void a_snapshot_has_the_values_from_when_it_was_taken(void **unused)
     plain_close(world);
 }
 
-static void exported_files_keep_their_truncation_and_corruption(void **unused)
+static void exported_files_keep_their_truncation_and_corruption(void **)
 {
-    (void)unused;
     static struct exported_file original;
     struct world *world = store_world("save=\"\" appendonly=yes");
     const char *name = "appendonly.aof.1.incr.aof";

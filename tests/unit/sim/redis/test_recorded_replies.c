@@ -59,115 +59,97 @@ static struct world *open_default_redis(void)
     return world;
 }
 
-static void pubsub_replies_as_in_redis(void **unused)
+static void pubsub_replies_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("pubsub.txt", open_default_redis(), "cache");
 }
 
-static void transactions_reply_as_in_redis(void **unused)
+static void transactions_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("transactions.txt", open_default_redis(), "cache");
 }
 
-static void settings_are_accepted_and_rejected_as_in_redis(void **unused)
+static void settings_are_accepted_and_rejected_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("config.txt", open_default_redis(), "cache");
 }
 
-static void key_and_expiry_commands_reply_as_in_redis(void **unused)
+static void key_and_expiry_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("keys.txt", open_default_redis(), "cache");
 }
 
-static void client_commands_reply_as_in_redis(void **unused)
+static void client_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("clients.txt", open_default_redis(), "cache");
 }
 
-static void connection_commands_reply_as_in_redis(void **unused)
+static void connection_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("connection.txt", open_default_redis(), "cache");
 }
 
-static void list_commands_reply_as_in_redis(void **unused)
+static void list_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("lists.txt", open_default_redis(), "cache");
     assert_replies_match_file("list-edits.txt", open_default_redis(), "cache");
 }
 
-static void hash_commands_reply_as_in_redis(void **unused)
+static void hash_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("hashes.txt", open_default_redis(), "cache");
 }
 
-static void set_commands_reply_as_in_redis(void **unused)
+static void set_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("sets.txt", open_default_redis(), "cache");
 }
 
-static void sorted_set_commands_reply_as_in_redis(void **unused)
+static void sorted_set_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("zsets.txt", open_default_redis(), "cache");
 }
 
-static void string_and_number_commands_reply_as_in_redis(void **unused)
+static void string_and_number_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("strings.txt", open_default_redis(), "cache");
 }
 
-static void keys_are_renamed_and_found_as_in_redis(void **unused)
+static void keys_are_renamed_and_found_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("names.txt", open_default_redis(), "cache");
 }
 
-static void commands_count_as_accesses_as_in_redis(void **unused)
+static void commands_count_as_accesses_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("access.txt", open_default_redis(), "cache");
 }
 
-static void elements_are_sorted_as_in_redis(void **unused)
+static void elements_are_sorted_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("sort.txt", open_default_redis(), "cache");
 }
 
-static void slow_command_diagnostics_reply_as_in_redis(void **unused)
+static void slow_command_diagnostics_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("slow.txt", open_default_redis(), "cache");
 }
 
-static void server_commands_reply_as_in_redis(void **unused)
+static void server_commands_reply_as_in_redis(void **)
 {
-    (void)unused;
     assert_replies_match_file("server.txt", open_default_redis(), "cache");
 }
 
-static void a_sentinel_replies_like_the_real_one(void **unused)
+static void a_sentinel_replies_like_the_real_one(void **)
 {
-    (void)unused;
     struct world *world = open_default_redis();
     plain_say(world, "add sentinel s1 on app-1 watch=cache");
     run_more_ms(world, 1000);
     assert_replies_match_file("sentinel.txt", world, "s1");
 }
 
-static void a_sentinel_monitors_another_master_like_the_real_one(void **unused)
+static void a_sentinel_monitors_another_master_like_the_real_one(void **)
 {
-    (void)unused;
     struct world *world = open_default_redis();
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1");
     run_more_ms(world, 1000);
@@ -175,9 +157,8 @@ static void a_sentinel_monitors_another_master_like_the_real_one(void **unused)
 }
 
 /* A real Redis command that the lab lacks is neither executed nor reported as unknown. */
-static void unsimulated_commands_are_reported_as_such(void **unused)
+static void unsimulated_commands_are_reported_as_such(void **)
 {
-    (void)unused;
     static const char *const commands[] = {"MODULE LIST", "CONFIG SET hz 100",
                                            "CONFIG GET tls-port", "CONFIG SET tls-port 1"};
     struct world *world = open_default_redis();
@@ -195,9 +176,8 @@ static void unsimulated_commands_are_reported_as_such(void **unused)
     plain_close(world);
 }
 
-static void an_expiry_may_exceed_the_simulated_time_range(void **unused)
+static void an_expiry_may_exceed_the_simulated_time_range(void **)
 {
-    (void)unused;
     struct world *world = open_default_redis();
     answers(world, "SET a 1 PXAT 99999999999999", "OK");
     answers(world, "PEXPIRETIME a", "(integer) 99999999999999");
@@ -215,9 +195,8 @@ static void an_expiry_may_exceed_the_simulated_time_range(void **unused)
 }
 
 /* The lookup is a binary search, so a row that is out of order would not be found. */
-static void each_command_is_found_by_its_name(void **unused)
+static void each_command_is_found_by_its_name(void **)
 {
-    (void)unused;
     for (uint32_t i = 0; command_at(i) != NULL; i++)
         if (command_find(string_of(command_at(i)->name)) != command_at(i))
             fail_msg("%s stands in the wrong place of commands.def", command_at(i)->name);

@@ -25,9 +25,8 @@ static void power_cycle(struct world *world)
     same(world, "cache.up", 1);
 }
 
-static void a_delivery_that_was_not_saved_happens_again(void **unused)
+static void a_delivery_that_was_not_saved_happens_again(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     add_three_jobs(world);
     assert_contains(ask(world, next_job), "one");
@@ -44,10 +43,9 @@ static void a_delivery_that_was_not_saved_happens_again(void **unused)
     plain_close(world);
 }
 
-static void a_synced_aof_keeps_deliveries_and_copies(void **unused)
+static void a_synced_aof_keeps_deliveries_and_copies(void **)
 {
     static char before[8192];
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes appendfsync=always");
     add_three_jobs(world);
     assert_contains(ask(world, "XREADGROUP GROUP g ann COUNT 2 STREAMS jobs >"), "two");
@@ -66,9 +64,8 @@ static void a_synced_aof_keeps_deliveries_and_copies(void **unused)
     plain_close(world);
 }
 
-static void a_new_master_repeats_deliveries_that_were_not_replicated(void **unused)
+static void a_new_master_repeats_deliveries_that_were_not_replicated(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
@@ -85,9 +82,8 @@ static void a_new_master_repeats_deliveries_that_were_not_replicated(void **unus
     plain_close(world);
 }
 
-static void readers_wait_for_new_entries(void **unused)
+static void readers_wait_for_new_entries(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     add_three_jobs(world);
     answers(world, "XGROUP SETID jobs g $", "OK");

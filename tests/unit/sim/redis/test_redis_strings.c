@@ -71,9 +71,8 @@ static void assert_expected_values(struct world *world, const char *component)
     }
 }
 
-static void each_command_is_written_to_the_aof_and_restored(void **unused)
+static void each_command_is_written_to_the_aof_and_restored(void **)
 {
-    (void)unused;
     struct world *world =
         store_world("save=\"\" appendonly=yes appendfsync=always repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
@@ -102,7 +101,7 @@ static void each_command_is_written_to_the_aof_and_restored(void **unused)
 }
 
 /* The expected values are MEMORY USAGE in redis-server 7.0.15 after each command. */
-static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
+static void a_growing_string_uses_the_same_memory_as_in_redis(void **)
 {
     static const struct measured_command rows[] = {
         {"SETRANGE a 3 vv", 56},
@@ -129,7 +128,6 @@ static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
         {"INCRBYFLOAT c 1.5", 48},
         {"RENAME c a", 64},
     };
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
         char expected[40];
@@ -142,13 +140,12 @@ static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
 }
 
 /* The expected values are the growth of the snapshot of redis-server 7.0.15. */
-static void a_string_that_grew_is_saved_as_in_redis(void **unused)
+static void a_string_that_grew_is_saved_as_in_redis(void **)
 {
     static const struct measured_command rows[] = {
         {"APPEND num 12", 7},      {"APPEND num 3", 0},      {"APPEND num 0000", 3},
         {"APPEND text hello", 12}, {"APPEND text hello", 5}, {"SETRANGE long 299 x", 308},
         {"COPY num num2", 11}};
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     answers(world, "SET a 1", "OK");
     answers(world, "SAVE", "OK");
@@ -167,9 +164,8 @@ static void a_string_that_grew_is_saved_as_in_redis(void **unused)
 
 /* While keys are added and removed, a scan returns every key that existed throughout exactly
  * once. */
-static void a_scan_misses_no_key(void **unused)
+static void a_scan_misses_no_key(void **)
 {
-    (void)unused;
     enum { KEYS = 300 };
     char line[100];
     unsigned seen[KEYS] = {0}, calls = 0;
@@ -200,7 +196,7 @@ static void a_scan_misses_no_key(void **unused)
 }
 
 /* Compares with the C library's strtold and printf, which Redis uses. */
-static void decimals_match_long_double_arithmetic(void **unused)
+static void decimals_match_long_double_arithmetic(void **)
 {
     static const char *const rows[][3] = {{"10.5", "0.1", "10.6"},
                                           {"1234.56", "0", "1234.56000000000000005"},
@@ -216,7 +212,6 @@ static void decimals_match_long_double_arithmetic(void **unused)
     char buffer[DECIMAL_BYTES];
     struct text text = TEXT(buffer);
     struct decimal first, second;
-    (void)unused;
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_true(decimal_parse(string_of(rows[i][0]), &first));
         assert_true(decimal_parse(string_of(rows[i][1]), &second));
@@ -229,9 +224,8 @@ static void decimals_match_long_double_arithmetic(void **unused)
     assert_true(decimal_parse(string_of("-inf"), &first) && first.infinite && first.negative);
 }
 
-static void an_escaped_bracket_does_not_end_a_character_class(void **unused)
+static void an_escaped_bracket_does_not_end_a_character_class(void **)
 {
-    (void)unused;
     const struct string pattern = string_of("[a\\]]");
     assert_true(string_matches(pattern, string_of("a")));
     assert_true(string_matches(pattern, string_of("]")));

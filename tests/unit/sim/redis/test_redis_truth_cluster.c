@@ -8,7 +8,7 @@
 #define SEEDS 12u
 
 /* "redis.cluster-slots.1" */
-static void keys_hash_to_the_same_slots_as_in_redis(void **unused)
+static void keys_hash_to_the_same_slots_as_in_redis(void **)
 {
     static const struct {
         const char *key;
@@ -35,7 +35,6 @@ static void keys_hash_to_the_same_slots_as_in_redis(void **unused)
                 {"key:{tag}:2", 8338},
                 {"{a", 10276},
                 {"a}b{c}", 7365}};
-    (void)unused;
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (slot_of(keys[i].key, strlen(keys[i].key)) != keys[i].slot)
             fail_msg("%s: slot %u, not %u", keys[i].key, slot_of(keys[i].key, strlen(keys[i].key)),
@@ -48,7 +47,7 @@ static void keys_hash_to_the_same_slots_as_in_redis(void **unused)
 }
 
 /* "redis.cluster-slots.1" */
-static void nodes_reply_with_the_same_text_as_redis(void **unused)
+static void nodes_reply_with_the_same_text_as_redis(void **)
 {
     static const char *const cases[][2] = {
         {"tell n1 SET foo 1", "(error) MOVED 12182 10.0.0.4:6379"},
@@ -63,7 +62,6 @@ static void nodes_reply_with_the_same_text_as_redis(void **unused)
         {"tell n1 MSET {user:1}:a 1 {user:1}:b 2", "(error) MOVED 10778 10.0.0.3:6379"},
         {"tell n1 CLUSTER KEYSLOT {user:1000}.following", "(integer) 1649"},
     };
-    (void)unused;
     struct world *world = cluster_world(1, "");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *reply = plain_answer(world, cases[i][0]);
@@ -117,17 +115,15 @@ static void assert_failover_time(const char *node_settings, uint64_t timeout_ms)
 }
 
 /* "redis.cluster-failover.nt2000" "redis.cluster-failover.nt5000" */
-static void a_replica_is_promoted_within_the_measured_time(void **unused)
+static void a_replica_is_promoted_within_the_measured_time(void **)
 {
-    (void)unused;
     assert_failover_time("cluster-node-timeout=2000", 2000);
     assert_failover_time("cluster-node-timeout=5s", 5000);
 }
 
 /* "redis.cluster-coverage.1" */
-static void uncovered_slots_stop_the_cluster_or_only_their_keys(void **unused)
+static void uncovered_slots_stop_the_cluster_or_only_their_keys(void **)
 {
-    (void)unused;
     struct world *full_coverage =
         cluster_world(3, "cluster-node-timeout=2000 cluster-replica-no-failover=yes");
     plain_say(full_coverage, "kill n2");
@@ -155,9 +151,8 @@ static void uncovered_slots_stop_the_cluster_or_only_their_keys(void **unused)
 }
 
 /* "redis.cluster-coverage.1": no election can reach a majority. */
-static void losing_two_of_three_masters_prevents_failover(void **unused)
+static void losing_two_of_three_masters_prevents_failover(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct world *world = cluster_world(seed, "cluster-node-timeout=2000");
         plain_say(world, "kill n2");
@@ -173,9 +168,8 @@ static void losing_two_of_three_masters_prevents_failover(void **unused)
 }
 
 /* "redis.cluster-splitbrain.1": this takes milliseconds, not ten seconds as with Sentinel. */
-static void a_resumed_master_learns_of_its_demotion_at_once(void **unused)
+static void a_resumed_master_learns_of_its_demotion_at_once(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct world *world = cluster_world(seed, "cluster-node-timeout=2000");
         plain_say(world, "pause n2");

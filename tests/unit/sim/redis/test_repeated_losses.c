@@ -20,9 +20,8 @@ static struct world *open_world_with_revived_writes(void)
     return world;
 }
 
-static void each_repeated_loss_includes_the_revived_writes(void **state)
+static void each_repeated_loss_includes_the_revived_writes(void **)
 {
-    (void)state;
     struct world *world = open_world_with_revived_writes();
     for (int i = 0; i < 5; i++) {
         int64_t acked = run_write_load_for_ms(world, 1000);
@@ -32,9 +31,8 @@ static void each_repeated_loss_includes_the_revived_writes(void **state)
     plain_close(world);
 }
 
-static void a_loss_finds_a_revived_write_without_a_search(void **state)
+static void a_loss_finds_a_revived_write_without_a_search(void **)
 {
-    (void)state;
     struct world *world = open_world_with_revived_writes();
     struct log *log = log_of(world, component_find(world, "db"));
     struct log_revived *rows = vector_at(&world->region, &log->revived, 0);
@@ -46,9 +44,8 @@ static void a_loss_finds_a_revived_write_without_a_search(void **state)
     plain_close(world);
 }
 
-static void a_read_skips_the_history_that_a_snapshot_holds(void **state)
+static void a_read_skips_the_history_that_a_snapshot_holds(void **)
 {
-    (void)state;
     struct world *world = open_world_with_revived_writes();
     plain_say(world, "tell db BGSAVE");
     run_more_ms(world, 500);

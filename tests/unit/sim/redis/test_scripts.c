@@ -18,9 +18,8 @@ static enum script_outcome run_with_low_limit(struct script_job *job,
     return lua_script_engine.run(job, host);
 }
 
-static int install_lua_engine(void **unused)
+static int install_lua_engine(void **)
 {
-    (void)unused;
     static struct script_engine engine;
     engine = (struct script_engine){lua_script_engine.check, run_with_low_limit};
     script_engine_set(&engine);
@@ -51,9 +50,8 @@ static struct world *with_replica(const char *parameters)
 }
 
 /* FIPS 180's examples: one block, and a length that needs a second one. */
-static void sha1_matches_the_standard(void **unused)
+static void sha1_matches_the_standard(void **)
 {
-    (void)unused;
     char hex[SHA1_HEX_BYTES + 1];
     sha1_hex("abc", 3, hex);
     assert_string_equal(hex, "a9993e364706816aba3e25717850c26c9cd0d89d");
@@ -73,9 +71,8 @@ static void eval_reports_a_missing_lua_engine(void **unused)
 
 /* --- The AOF and replicas --------------------------------------------------------------------- */
 
-static void the_aof_has_a_script_as_one_transaction(void **unused)
+static void the_aof_has_a_script_as_one_transaction(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= appendonly=yes");
     assert_app_reply(world, 1, "EVAL \"return redis.call('SET', 'a', 1)\" 0", "+OK\r\n");
     assert_int_equal(file_length(world, LOG), 23 + 27); /* SELECT, SET */
@@ -93,9 +90,8 @@ static void the_aof_has_a_script_as_one_transaction(void **unused)
     plain_close(world);
 }
 
-static void a_restart_loses_the_writes_and_the_cache(void **unused)
+static void a_restart_loses_the_writes_and_the_cache(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "SCRIPT LOAD \"return 1\"", "$40\r\n" RETURN_ONE_SHA1 "\r\n");
     assert_app_reply(world, 1, TRANSFER, ":1\r\n");
@@ -108,9 +104,8 @@ static void a_restart_loses_the_writes_and_the_cache(void **unused)
     plain_close(world);
 }
 
-static void a_replica_gets_the_writes_but_not_the_script(void **unused)
+static void a_replica_gets_the_writes_but_not_the_script(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save=");
     assert_app_reply(world, 1, "EVAL \"return 1\" 0", ":1\r\n");
     assert_app_reply(world, 1, TRANSFER, ":1\r\n");
@@ -129,9 +124,8 @@ static void a_replica_gets_the_writes_but_not_the_script(void **unused)
 
 /* --- What a script may do --------------------------------------------------------------------- */
 
-static void a_script_that_has_written_continues_when_out_of_memory(void **unused)
+static void a_script_that_has_written_continues_when_out_of_memory(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= maxmemory=1");
     assert_contains(app_request(world, 1, TRANSFER), "-OOM command not allowed");
     assert_app_reply(world, 1, "EVAL \"redis.call('del', 'a') return redis.call('incr', 'b')\" 0",
@@ -142,9 +136,8 @@ static void a_script_that_has_written_continues_when_out_of_memory(void **unused
     plain_close(world);
 }
 
-static void a_script_may_use_only_the_keys_of_its_node(void **unused)
+static void a_script_may_use_only_the_keys_of_its_node(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "");
     add_external_app(world);
     app_open_connection(world, 1, "n1");
@@ -159,9 +152,8 @@ static void a_script_may_use_only_the_keys_of_its_node(void **unused)
     plain_close(world);
 }
 
-static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
+static void monitor_slowlog_and_errorstats_see_scripts(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= slowlog-log-slower-than=2000");
     assert_app_reply(world, 2, "MONITOR", "+OK\r\n");
     assert_app_reply(world, 1, TRANSFER, ":1\r\n");
@@ -184,9 +176,8 @@ static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
 
 /* --- Endless scripts -------------------------------------------------------------------------- */
 
-static void clients_wait_and_then_get_busy_errors_until_the_kill(void **unused)
+static void clients_wait_and_then_get_busy_errors_until_the_kill(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save=");
     assert_app_reply(world, 2, "PING", "+PONG\r\n");
     assert_app_reply(world, 1, "MULTI", "+OK\r\n");
@@ -213,9 +204,8 @@ static void clients_wait_and_then_get_busy_errors_until_the_kill(void **unused)
     plain_close(world);
 }
 
-static void writes_of_an_endless_script_reach_no_file_and_no_client(void **unused)
+static void writes_of_an_endless_script_reach_no_file_and_no_client(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save= appendonly=yes");
     assert_app_reply(world, 1, "CONFIG SET lua-time-limit 10", "+OK\r\n");
     assert_app_reply(world, 1, "SET kept 1", "+OK\r\n");
@@ -236,9 +226,8 @@ static void writes_of_an_endless_script_reach_no_file_and_no_client(void **unuse
     plain_close(world);
 }
 
-static void a_busy_replica_catches_up_after_the_kill(void **unused)
+static void a_busy_replica_catches_up_after_the_kill(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save=");
     assert_app_reply(world, 9, "CONFIG SET busy-reply-threshold 10", "+OK\r\n");
     plain_answer(world, "tell copy EVAL \"while true do end\" 0");
@@ -250,9 +239,8 @@ static void a_busy_replica_catches_up_after_the_kill(void **unused)
     plain_close(world);
 }
 
-static void simulated_clients_get_errors_while_a_script_is_busy(void **unused)
+static void simulated_clients_get_errors_while_a_script_is_busy(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=");
     plain_say(world, "add client shop on app-1 to=cache rate=100/s");
     answers(world, "CONFIG SET busy-reply-threshold 10", "OK");
@@ -268,9 +256,8 @@ static void simulated_clients_get_errors_while_a_script_is_busy(void **unused)
     plain_close(world);
 }
 
-static void sentinel_kills_a_script_or_replaces_its_master(void **unused)
+static void sentinel_kills_a_script_or_replaces_its_master(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save=");
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1 down-after-milliseconds=6000");
     run_more_ms(world, 2000);
@@ -310,9 +297,8 @@ static void command_work_counts_toward_the_script_limit(void **unused)
     plain_close(world);
 }
 
-static void a_stale_replica_runs_only_scripts_that_allow_it(void **unused)
+static void a_stale_replica_runs_only_scripts_that_allow_it(void **)
 {
-    (void)unused;
     struct world *world = with_replica("save=");
     assert_app_reply(world, 9, "CONFIG SET replica-serve-stale-data no", "+OK\r\n");
     plain_say(world, "kill cache");

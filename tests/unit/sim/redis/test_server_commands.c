@@ -5,9 +5,8 @@
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
-static void config_get_returns_pairs(void **unused)
+static void config_get_returns_pairs(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= appendonly=no");
     assert_app_reply(
         world, 1, "CONFIG GET append* databases",
@@ -24,9 +23,8 @@ static void config_get_returns_pairs(void **unused)
     plain_close(world);
 }
 
-static void info_has_lines_and_sections(void **unused)
+static void info_has_lines_and_sections(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "INFO keyspace", "$12\r\n# Keyspace\r\n\r\n");
     assert_app_reply(world, 1, "INFO nosuch", "$0\r\n\r\n");
@@ -43,9 +41,8 @@ static void info_has_lines_and_sections(void **unused)
 }
 
 /* SAVE blocks all clients and replies once the file is written. */
-static void save_replies_when_it_is_done(void **unused)
+static void save_replies_when_it_is_done(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= enable-debug-command=yes");
     app_request(world, 1, "DEBUG POPULATE 100000");
     app_send(world, 1, "SAVE");
@@ -66,9 +63,8 @@ static void save_replies_when_it_is_done(void **unused)
     plain_close(world);
 }
 
-static void an_app_waits_for_replicas(void **unused)
+static void an_app_waits_for_replicas(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     assert_app_reply(world, 1, "WAIT 0 10", ":0\r\n");
     assert_app_reply(world, 1, "WAIT 1 20", ":0\r\n"); /* There is no replica, so it times out. */
@@ -91,9 +87,8 @@ static void an_app_waits_for_replicas(void **unused)
 }
 
 /* An external app reaches a component at 127.0.0.1 and the component's served port. */
-static void addresses_lead_to_served_ports(void **unused)
+static void addresses_lead_to_served_ports(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=");
@@ -122,9 +117,8 @@ static void addresses_lead_to_served_ports(void **unused)
 }
 
 /* foo is in slot 12182, which n3 owns, and n6 is n3's replica. */
-static void a_readonly_connection_can_read_from_a_replica(void **unused)
+static void a_readonly_connection_can_read_from_a_replica(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "");
     add_external_app(world);
     world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_EXPOSE_PORT,
@@ -149,9 +143,8 @@ static void a_readonly_connection_can_read_from_a_replica(void **unused)
     plain_close(world);
 }
 
-static void shutdown_closes_the_connection_without_a_reply(void **unused)
+static void shutdown_closes_the_connection_without_a_reply(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "SHUTDOWN ABORT", "-ERR No shutdown in progress.\r\n");
     app_send(world, 1, "SHUTDOWN NOSAVE");

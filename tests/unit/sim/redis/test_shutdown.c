@@ -16,9 +16,8 @@ static struct world *open_with_frozen_replica(void)
     return world;
 }
 
-static void shutdown_waits_for_a_replica_depending_on_its_options(void **unused)
+static void shutdown_waits_for_a_replica_depending_on_its_options(void **)
 {
-    (void)unused;
     static const struct {
         const char *command;
         int up_after_1s, up_after_11s;
@@ -35,9 +34,8 @@ static void shutdown_waits_for_a_replica_depending_on_its_options(void **unused)
 }
 
 /* Writes that were paused in the meantime get their replies. */
-static void an_abort_lets_redis_continue(void **unused)
+static void an_abort_lets_redis_continue(void **)
 {
-    (void)unused;
     struct world *world = open_with_frozen_replica();
     answers(world, "SHUTDOWN", "Connection closed");
     plain_say(world, "add client c on app-1 to=cache op=set rate=100/s count=50 timeout=30s");
@@ -53,9 +51,8 @@ static void an_abort_lets_redis_continue(void **unused)
     plain_close(world);
 }
 
-static void only_force_exits_when_there_is_no_room_to_save(void **unused)
+static void only_force_exits_when_there_is_no_room_to_save(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"3600 1\"");
     answers(world, "SET a 1", "OK");
     plain_say(world, "fill-disk redis-1");
@@ -71,9 +68,8 @@ static void only_force_exits_when_there_is_no_room_to_save(void **unused)
 }
 
 /* A partly loaded dataset must not overwrite the complete file. */
-static void a_shutdown_during_loading_saves_nothing(void **unused)
+static void a_shutdown_during_loading_saves_nothing(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"3600 1\"");
     answers(world, "DEBUG POPULATE 200000 k 1000", "OK");
     answers(world, "SAVE", "OK");

@@ -41,7 +41,7 @@ static void assert_formats_like_printf(uint64_t bits)
     assert_parses_like_strtod(expected);
 }
 
-static void edge_case_scores_parse_like_strtod(void **unused)
+static void edge_case_scores_parse_like_strtod(void **)
 {
     static const char *const texts[] = {"0",
                                         "-0",
@@ -90,7 +90,6 @@ static void edge_case_scores_parse_like_strtod(void **unused)
                                         "0.000000000000000000001e21",
                                         "1e99999999999999999999",
                                         "123456789012345678901234567890"};
-    (void)unused;
     for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_parses_like_strtod(texts[i]);
 }
@@ -124,11 +123,10 @@ static void check_halfway_values(struct dice *rng)
     assert_parses_like_strtod(text);
 }
 
-static void scores_are_exact_to_the_last_digit(void **unused)
+static void scores_are_exact_to_the_last_digit(void **)
 {
     struct dice rng = {7};
     char text[64];
-    (void)unused;
     for (int i = 0; i < 3000; i++) {
         uint64_t bits = (uint64_t)draw(&rng, UINT32_MAX) << 32 | draw(&rng, UINT32_MAX);
         double decimals = draw(&rng, UINT32_MAX) / 1000.0;
@@ -196,7 +194,7 @@ static void remove_member(struct region *region, struct object *zset, struct str
 }
 
 /* Uses few distinct scores, so that many members share one. */
-static void members_stay_sorted(void **unused)
+static void members_stay_sorted(void **)
 {
     static struct model model;
     struct world *world = plain_open();
@@ -205,7 +203,6 @@ static void members_stay_sorted(void **unused)
     struct dice rng = {3};
     uint64_t live = region->arena_live;
     char name[16];
-    (void)unused;
     for (uint32_t step = 0; step < 6 * WORDS; step++) {
         uint32_t i = draw(&rng, WORDS);
         if (draw(&rng, 8) < (step / (2 * WORDS) % 2 == 0 ? 7u : 1u)) {
@@ -241,7 +238,7 @@ static void fill(struct world *world, int members, bool has_decimals)
 }
 
 /* The height of a skip list node is random, so memory use differs from server to server. */
-static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
+static void sorted_sets_have_the_same_sizes_as_in_redis(void **)
 {
     static const struct {
         int members;
@@ -254,7 +251,6 @@ static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
                 {128, true, 4144, 0, 3883, 4994},
                 {129, false, 15790, 500, 2313, 2972},
                 {1000, true, 102000, 1400, 17991, 40223}};
-    (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes aof-use-rdb-preamble=no");
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         char name[60];
@@ -277,11 +273,10 @@ static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void sorted_sets_are_persisted_and_replicated(void **unused)
+static void sorted_sets_are_persisted_and_replicated(void **)
 {
     static char before[8192];
     static const char range_query[] = "ZRANGE key 100 -1 WITHSCORES";
-    (void)unused;
     struct world *world =
         store_world("save=\"\" appendonly=yes appendfsync=always repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
@@ -307,9 +302,8 @@ static void sorted_sets_are_persisted_and_replicated(void **unused)
     plain_close(world);
 }
 
-static void a_blocked_client_gets_a_new_member(void **unused)
+static void a_blocked_client_gets_a_new_member(void **)
 {
-    (void)unused;
     struct world *world = store_world("save=\"\"");
     ask(world, "BZPOPMIN none key 0");
     ask(world, "BZMPOP 0 1 key MAX COUNT 2");

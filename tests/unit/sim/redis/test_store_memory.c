@@ -34,9 +34,8 @@ static void set_keys(struct world *world, const char *prefix, unsigned count,
 
 /* In Redis 7.0.15, of 190 expired keys among 2,190 with a TTL, 150 remain after 1.5 s, 59 after
  * 5 s and none after 10 s. */
-static void a_few_expired_keys_are_removed_slowly(void **unused)
+static void a_few_expired_keys_are_removed_slowly(void **)
 {
-    (void)unused;
     struct world *world = open_store("");
     set_keys(world, "stays", 2000, "EX 1000");
     set_keys(world, "goes", 190, "PX 100");
@@ -51,9 +50,8 @@ static void a_few_expired_keys_are_removed_slowly(void **unused)
 }
 
 /* If most sampled keys have expired, the expiry cycle repeats until few of them have. */
-static void many_expired_keys_are_removed_at_once(void **unused)
+static void many_expired_keys_are_removed_at_once(void **)
 {
-    (void)unused;
     struct world *world = open_store("");
     set_keys(world, "stays", 100, "EX 1000");
     set_keys(world, "goes", 2000, "PX 100");
@@ -63,9 +61,8 @@ static void many_expired_keys_are_removed_at_once(void **unused)
 }
 
 /* An expired key is never visible, because accessing it deletes it. */
-static void an_expired_key_is_deleted_on_access(void **unused)
+static void an_expired_key_is_deleted_on_access(void **)
 {
-    (void)unused;
     struct world *world = open_store("");
     set_keys(world, "stays", 4000, "EX 1000");
     plain_say(world, "tell cache SET late x PX 100");
@@ -81,9 +78,8 @@ static void an_expired_key_is_deleted_on_access(void **unused)
 
 /* In Redis 7.0.15 with 100,000 keys, 47,862 remain one second after CONFIG SET maxmemory 10mb,
  * without any further command. */
-static void a_lowered_limit_evicts_at_once(void **unused)
+static void a_lowered_limit_evicts_at_once(void **)
 {
-    (void)unused;
     struct world *world = open_store("maxmemory-policy=allkeys-lru");
     plain_say(world, "tell cache DEBUG POPULATE 100000 key 100");
     plain_say(world, "tell cache CONFIG SET maxmemory 10mb");
@@ -95,9 +91,8 @@ static void a_lowered_limit_evicts_at_once(void **unused)
 }
 
 /* Without an eviction policy, no key is evicted. Reads continue and writes are rejected. */
-static void a_lowered_limit_refuses_writes(void **unused)
+static void a_lowered_limit_refuses_writes(void **)
 {
-    (void)unused;
     struct world *world = open_store("");
     plain_say(world, "tell cache DEBUG POPULATE 100000 key 100");
     plain_say(world, "set cache maxmemory=10mb");
@@ -200,9 +195,8 @@ static struct world *open_with_hot_keys(const char *policy)
 
 /* The expected values are how many of every 100 keys in each group Redis 7.0.15 keeps (the
  * median of 25 runs). */
-static void each_policy_keeps_the_same_keys_as_redis(void **unused)
+static void each_policy_keeps_the_same_keys_as_redis(void **)
 {
-    (void)unused;
     static bool (*const groups[])(unsigned key) = {is_hot, is_cold, has_no_ttl, has_short_ttl,
                                                    has_long_ttl};
     static const struct {
@@ -231,9 +225,8 @@ static void each_policy_keeps_the_same_keys_as_redis(void **unused)
 /* In Redis 7.0.15, the LFU counter is 25 after a SET and 20 GETs with factor 0, and drops by one
  * each minute. With factor 10, the mean of 100 keys after 100 GETs is 9.4. A key from before LFU
  * was enabled has 0. */
-static void the_lfu_counter_grows_slowly_and_decays(void **unused)
+static void the_lfu_counter_grows_slowly_and_decays(void **)
 {
-    (void)unused;
     struct world *world = open_store("maxmemory-policy=allkeys-lfu lfu-log-factor=0");
     unsigned sum = 0;
     plain_say(world, "tell cache SET a x");
@@ -282,9 +275,8 @@ static struct world *open_with_slow_readers(const char *parameters)
     return world;
 }
 
-static void unread_replies_use_memory(void **unused)
+static void unread_replies_use_memory(void **)
 {
-    (void)unused;
     struct world *world = open_with_slow_readers("");
     between(world, "cache.mem_clients_normal", 170000000, 215000000);
     between(world, "cache.used_memory", 175000000, 225000000);
@@ -296,9 +288,8 @@ static void unread_replies_use_memory(void **unused)
     plain_close(world);
 }
 
-static void a_buffer_limit_drops_a_client_that_does_not_read(void **unused)
+static void a_buffer_limit_drops_a_client_that_does_not_read(void **)
 {
-    (void)unused;
     struct world *world = open_with_slow_readers(
         "client-output-buffer-limit=\"normal 20mb 0 0 replica 256mb 64mb 60\"");
     assert_true(plain_metric(world, "cache.used_memory") < 60000000);
@@ -322,9 +313,8 @@ static struct world *open_with_replica(const char *parameters)
 
 /* In Redis 7.0.15, 1000 SETs of 100 KB with an unresponsive replica raise used_memory from 1.0
  * to 104.7 MB. */
-static void an_unsent_replication_stream_uses_memory(void **unused)
+static void an_unsent_replication_stream_uses_memory(void **)
 {
-    (void)unused;
     struct world *world = open_with_replica("repl-diskless-sync-delay=0");
     plain_run_ms(world, 14000);
     between(world, "cache.used_memory", 90000000, 106000000);
@@ -336,9 +326,8 @@ static void an_unsent_replication_stream_uses_memory(void **unused)
 }
 
 /* The replication buffer does not cause evictions, apart from the backlog's size. */
-static void an_unsent_replication_stream_evicts_nothing(void **unused)
+static void an_unsent_replication_stream_evicts_nothing(void **)
 {
-    (void)unused;
     struct world *world =
         open_with_replica("repl-diskless-sync-delay=0 maxmemory=8mb maxmemory-policy=allkeys-lru");
     plain_run_ms(world, 9000);
@@ -348,9 +337,8 @@ static void an_unsent_replication_stream_evicts_nothing(void **unused)
 }
 
 /* In Redis 7.0.15, a limit of 1mb with a backlog of 64mb drops the replica at 67 MB. */
-static void a_buffer_limit_is_at_least_the_backlog_size(void **unused)
+static void a_buffer_limit_is_at_least_the_backlog_size(void **)
 {
-    (void)unused;
     struct world *world = open_with_replica("repl-diskless-sync-delay=0 repl-backlog-size=32mb "
                                             "client-output-buffer-limit=\"replica 1mb 0 0\"");
     plain_run_ms(world, 7000);
@@ -363,9 +351,8 @@ static void a_buffer_limit_is_at_least_the_backlog_size(void **unused)
 /* --- maxclients --------------------------------------------------------------------------------
  */
 
-static void one_client_too_many_gets_an_error(void **unused)
+static void one_client_too_many_gets_an_error(void **)
 {
-    (void)unused;
     struct world *world = open_store("maxclients=10");
     plain_say(world, "add client first on app-1 to=cache op=set rate=100/s");
     plain_run_ms(world, 2000);

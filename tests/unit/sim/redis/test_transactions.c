@@ -15,9 +15,8 @@ static void connect_again(struct world *world, uint32_t connection)
 
 /* --- Execution -------------------------------------------------------------------------------- */
 
-static void exec_runs_the_queued_commands(void **unused)
+static void exec_runs_the_queued_commands(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "MULTI", "+OK\r\n");
     assert_app_reply(world, 1, "SET a 1", "+QUEUED\r\n");
@@ -47,9 +46,8 @@ static void exec_runs_the_queued_commands(void **unused)
     plain_close(world);
 }
 
-static void exec_fails_if_a_watched_key_changed(void **unused)
+static void exec_fails_if_a_watched_key_changed(void **)
 {
-    (void)unused;
     static const struct {
         const char *before, *meanwhile;
         bool should_run;
@@ -72,9 +70,8 @@ static void exec_fails_if_a_watched_key_changed(void **unused)
     plain_close(world);
 }
 
-static void exec_that_writes_is_refused_with_the_reason(void **unused)
+static void exec_that_writes_is_refused_with_the_reason(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save=");
     assert_app_reply(world, 1, "MULTI", "+OK\r\n");
     assert_app_reply(world, 1, "SET a 1", "+QUEUED\r\n");
@@ -90,9 +87,8 @@ static void exec_that_writes_is_refused_with_the_reason(void **unused)
 }
 
 /* The keys b and 3 are in two slots of n1, and a belongs to another node. */
-static void a_transaction_stays_in_one_slot(void **unused)
+static void a_transaction_stays_in_one_slot(void **)
 {
-    (void)unused;
     struct world *world = cluster_world(1, "");
     memset(app_connections, 0, sizeof app_connections);
     world->outside->guest = on_app_output;
@@ -120,9 +116,8 @@ static void a_transaction_stays_in_one_slot(void **unused)
 /* --- Persistence ------------------------------------------------------------------------------ */
 
 /* TRUTH: the sizes are those of redis-server 7.0.15. */
-static void the_aof_wraps_several_writes_in_a_transaction(void **unused)
+static void the_aof_wraps_several_writes_in_a_transaction(void **)
 {
-    (void)unused;
     struct world *world = external_app_world("save= appendonly=yes");
     assert_app_reply(world, 1, "MULTI", "+OK\r\n");
     assert_app_reply(world, 1, "SET a 1", "+QUEUED\r\n");
@@ -148,9 +143,8 @@ static void queue_transfer(struct world *world, const char *a, const char *b)
     assert_app_reply(world, 1, "LPUSH l x", "+QUEUED\r\n");
 }
 
-static void a_torn_aof_restores_none_of_a_transaction(void **unused)
+static void a_torn_aof_restores_none_of_a_transaction(void **)
 {
-    (void)unused;
     static const char *const log = "appendonly.aof.1.incr.aof";
     struct world *world = external_app_world("save= appendonly=yes");
     queue_transfer(world, "10", "90");
@@ -180,9 +174,8 @@ static void a_torn_aof_restores_none_of_a_transaction(void **unused)
 }
 
 /* The power is cut while the disk has only some of the values. */
-static void a_power_cut_loses_a_transaction_as_a_whole(void **unused)
+static void a_power_cut_loses_a_transaction_as_a_whole(void **)
 {
-    (void)unused;
     static char value[1 << 16];
     struct world *world = external_app_world("save= appendonly=yes appendfsync=no");
     uint32_t id = file_find(world, component_find(world, "cache"), "appendonly.aof.1.incr.aof");

@@ -28,9 +28,8 @@ static void assert_consistent(struct session *session)
         fail_msg("%s\n%s", step_log, error_text);
 }
 
-static void each_update_is_in_the_value_or_counted_as_lost(void **state)
+static void each_update_is_in_the_value_or_counted_as_lost(void **)
 {
-    (void)state;
     struct session *session = open_built_session(
         SYSTEM "route job \"n = get redis views; if key == 1 sleep 30ms; "
                "if key != 3 set redis views = n + 1; if key == 3 incr redis views\"\n" CLIENTS);
@@ -45,7 +44,7 @@ static void each_update_is_in_the_value_or_counted_as_lost(void **state)
     session_close(session);
 }
 
-static void nothing_is_left_after_faults(void **state)
+static void nothing_is_left_after_faults(void **)
 {
     static const char *const faults[][2] = {
         {"kill a", "start a"},
@@ -58,7 +57,6 @@ static void nothing_is_left_after_faults(void **state)
         {"edit job replace lock \"lock {a}seat:key in redis lease=50ms wait=200ms\"",
          "edit job replace lock \"lock {a}seat:key in redis\""},
         {"break job incr pause for 300ms", "break job set sleep 1s"}};
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct dice rng = {seed};
         char wait[32];
@@ -86,7 +84,7 @@ static void nothing_is_left_after_faults(void **state)
 }
 
 /* Commands wait for their retries, and locks for their replica, while processes and hosts fail. */
-static void nothing_leaks_after_redisson_retries(void **state)
+static void nothing_leaks_after_redisson_retries(void **)
 {
     static const char *const faults[][2] = {{"kill a", "start a"},
                                             {"pause b", "resume b"},
@@ -96,7 +94,6 @@ static void nothing_leaks_after_redisson_retries(void **state)
                                             {"kill replica", "start replica"},
                                             {"cut app-1 redis-1", "heal app-1 redis-1"},
                                             {"set a retryAttempts=0", "set a retryAttempts=4"}};
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct dice rng = {seed};
         char wait[32];

@@ -68,9 +68,8 @@ static void assert_replies(const char *const (*rows)[2], size_t count)
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static void connection_commands_reply_as_redis_does(void **unused)
+static void connection_commands_reply_as_redis_does(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"PING", "+PONG "},
         {"PING a", "$1 a "},
@@ -117,9 +116,8 @@ static void connection_commands_reply_as_redis_does(void **unused)
     assert_int_equal(client_call((struct message){.type = RESP_GET}).type, RESP_ERROR);
 }
 
-static void a_subscription_restricts_only_a_resp2_connection(void **unused)
+static void a_subscription_restricts_only_a_resp2_connection(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {{"SUBSCRIBE a", "*3 $9 subscribe $1 a :1 "},
                                           {"PING", "*2 $4 pong $0  "},
                                           {"PING x", "*2 $4 pong $1 x "},
@@ -137,9 +135,8 @@ static void a_subscription_restricts_only_a_resp2_connection(void **unused)
     assert_replies(rows, sizeof rows / sizeof *rows);
 }
 
-static void replies_are_not_delayed_by_nagle(void **unused)
+static void replies_are_not_delayed_by_nagle(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     const uint32_t socket = client_open();
     const struct message ping = {.type = RESP_PING, .bytes = 14};
@@ -150,9 +147,8 @@ static void replies_are_not_delayed_by_nagle(void **unused)
     assert_int_equal(tcp_waiting(sim, socket, S5->id), 2);
 }
 
-static void closing_one_client_leaves_the_others_intact(void **unused)
+static void closing_one_client_leaves_the_others_intact(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     const uint32_t first = client_open(), second = client_open(), third = client_open();
     request(third, "CLIENT SETNAME third");
@@ -162,9 +158,8 @@ static void closing_one_client_leaves_the_others_intact(void **unused)
     assert_int_equal(sentinel_at(sim, S1->id)->callers.count, 1);
 }
 
-static void a_client_leaves_no_memory_behind(void **unused)
+static void a_client_leaves_no_memory_behind(void **)
 {
-    (void)unused;
     uint64_t bytes[7];
     start_sentinel(0, 0, "");
     say("tell s1 SENTINEL REMOVE r1");
@@ -187,9 +182,8 @@ static void a_client_leaves_no_memory_behind(void **unused)
 
 /* --- sentinelEvent ---------------------------------------------------------------------------- */
 
-static void events_reach_subscribers_with_the_addresses_that_they_can_use(void **unused)
+static void events_reach_subscribers_with_the_addresses_that_they_can_use(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     const uint32_t all = client_open(), one = client_open();
     external_ports_put(sim, R2->id, 7002);
@@ -205,9 +199,8 @@ static void events_reach_subscribers_with_the_addresses_that_they_can_use(void *
     assert_reply(client_open(), "SENTINEL GET-MASTER-ADDR-BY-NAME r1", "*2 $9 127.0.0.1 $4 7002 ");
 }
 
-static void role_changes_are_published_but_not_logged(void **unused)
+static void role_changes_are_published_but_not_logged(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     const uint32_t socket = client_open();
     request(socket, "PSUBSCRIBE *");
@@ -243,9 +236,8 @@ static void assert_fields(const char *command, const char *head, uint64_t runid,
     "link-pending-commands 0 link-refcount 1 last-ping-sent 0 last-ok-ping-reply 400 "             \
     "last-ping-reply 400 down-after-milliseconds 30000 "
 
-static void healthy_instances_have_all_fields_in_order(void **unused)
+static void healthy_instances_have_all_fields_in_order(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "quorum=3 parallel-syncs=4");
     run_to(200);
     R2->info.info.offset = 77;
@@ -270,9 +262,8 @@ static void healthy_instances_have_all_fields_in_order(void **unused)
     assert_null(strstr(request(client_open(), "SENTINEL MASTER r1") + 1, "*"));
 }
 
-static void tell_shows_a_summary_of_the_fields(void **unused)
+static void tell_shows_a_summary_of_the_fields(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "");
     assert_tell(
         "SENTINEL MASTERS",
@@ -288,9 +279,8 @@ static void tell_shows_a_summary_of_the_fields(void **unused)
     assert_contains(say("tell s1 SENTINEL HELP"), " 2) CKQUORUM <master-name>\n");
 }
 
-static void a_replica_has_placeholders_until_its_first_info(void **unused)
+static void a_replica_has_placeholders_until_its_first_info(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     restart_sentinel();
     assert_field("REPLICAS", "runid", "");
@@ -301,9 +291,8 @@ static void a_replica_has_placeholders_until_its_first_info(void **unused)
     assert_field("REPLICAS", "slave-priority", "100");
 }
 
-static void a_failing_master_shows_in_info_and_in_its_fields(void **unused)
+static void a_failing_master_shows_in_info_and_in_its_fields(void **)
 {
-    (void)unused;
     start_sentinel(2, 1, "down-after-milliseconds=3000");
     assert_reply(client_open(), "INFO sentinel",
                  "$247 # Sentinel sentinel_masters:1 sentinel_tilt:0 "
@@ -339,9 +328,8 @@ static void assert_listed(uint32_t for_redisson, uint32_t for_lettuce)
     assert_int_equal(ids[for_lettuce - 1], R3->id);
 }
 
-static void client_libraries_get_only_the_replicas_that_they_would_use(void **unused)
+static void client_libraries_get_only_the_replicas_that_they_would_use(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "down-after-milliseconds=3000");
     assert_listed(2, 2);
     peer_follow(R2, R1->id, false);
@@ -364,9 +352,8 @@ static void client_libraries_get_only_the_replicas_that_they_would_use(void **un
 
 /* --- sentinelCommand -------------------------------------------------------------------------- */
 
-static void ckquorum_checks_the_quorum_and_the_majority(void **unused)
+static void ckquorum_checks_the_quorum_and_the_majority(void **)
 {
-    (void)unused;
     start_sentinel(0, 3, "quorum=3 down-after-milliseconds=400");
     peer_kill(S2);
     run_to(500);
@@ -382,9 +369,8 @@ static void ckquorum_checks_the_quorum_and_the_majority(void **unused)
     assert_tell("SENTINEL CKQUORUM r1", "(error) NOQUORUM 2 usable Sentinels. " NO_MAJORITY);
 }
 
-static void set_and_config_check_their_arguments(void **unused)
+static void set_and_config_check_their_arguments(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"SENTINEL SET r1 watch 1",
          "-ERR Unknown option or number of arguments for SENTINEL SET 'watch' "},
@@ -415,9 +401,8 @@ static void set_and_config_check_their_arguments(void **unused)
     assert_contains(take_log(), "+set " MASTER " quorum 1\n-monitor " MASTER "\n");
 }
 
-static void what_is_not_simulated_says_so(void **unused)
+static void what_is_not_simulated_says_so(void **)
 {
-    (void)unused;
     static const char *const refused[] = {"tell s1 SHUTDOWN", "tell s1 ACL LIST",
                                           "tell s1 SENTINEL DEBUG",
                                           "tell s1 SENTINEL SIMULATE-FAILURE"};
@@ -446,9 +431,8 @@ static void what_is_not_simulated_says_so(void **unused)
     assert_false(sentinel_takes_master_name("reset") || sentinel_takes_master_name("foo"));
 }
 
-static void remove_and_monitor_start_over_with_the_defaults(void **unused)
+static void remove_and_monitor_start_over_with_the_defaults(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "down-after-milliseconds=400 failover-timeout=500 parallel-syncs=2");
     send_hello(S2, R1, 4);
     take_log_at(100);
@@ -468,9 +452,8 @@ static void remove_and_monitor_start_over_with_the_defaults(void **unused)
     assert_contains(say("tell s1 SENTINEL REPLICAS r1"), "name 10.0.0.2:6379\n");
 }
 
-static void only_an_application_can_monitor_a_master_by_its_external_port(void **unused)
+static void only_an_application_can_monitor_a_master_by_its_external_port(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     const uint32_t socket = client_open();
     external_ports_put(sim, R2->id, 7002);

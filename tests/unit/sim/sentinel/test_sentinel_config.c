@@ -31,9 +31,8 @@ static void restart_with(const char *text)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static void the_file_has_the_state_and_the_settings_that_are_not_defaults(void **unused)
+static void the_file_has_the_state_and_the_settings_that_are_not_defaults(void **)
 {
-    (void)unused;
     start_sentinel(2, 1, "quorum=3 failover-timeout=5000");
     request_vote(R1, S2, 2);
     send_hello(S2, R1, 1);
@@ -65,9 +64,8 @@ static void the_file_has_the_state_and_the_settings_that_are_not_defaults(void *
     assert_null(strstr(read_conf(), "\nsentinel monitor"));
 }
 
-static void a_change_overwrites_an_edit_but_keeps_its_comments(void **unused)
+static void a_change_overwrites_an_edit_but_keeps_its_comments(void **)
 {
-    (void)unused;
     static const char *const changes[] = {"tell s1 SENTINEL FLUSHCONFIG",
                                           "tell s1 SENTINEL SET r1 parallel-syncs 2",
                                           "set s1 parallel-syncs=3"};
@@ -88,9 +86,8 @@ static void a_change_overwrites_an_edit_but_keeps_its_comments(void **unused)
 
 /* --- Loading ---------------------------------------------------------------------------------- */
 
-static void options_are_loaded_in_any_order(void **unused)
+static void options_are_loaded_in_any_order(void **)
 {
-    (void)unused;
     start_sentinel(2, 1, "");
     const uint64_t myid = myid_of(S1);
     send_hello(S2, R1, 20);
@@ -115,9 +112,8 @@ static void options_are_loaded_in_any_order(void **unused)
 }
 
 /* The simulator has no instance to connect to at these addresses, and limits its parameters. */
-static void unknown_instances_are_dropped_and_huge_values_are_limited(void **unused)
+static void unknown_instances_are_dropped_and_huge_values_are_limited(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     restart_with(MONITOR "sentinel known-replica r1 10.0.0.99 6379\n"
                          "sentinel known-replica r1 10.0.0.2 0\n"
@@ -139,9 +135,8 @@ static void unknown_instances_are_dropped_and_huge_values_are_limited(void **unu
     same(sim, "s1.slaves", 0);
 }
 
-static void an_error_in_the_file_prevents_the_start(void **unused)
+static void an_error_in_the_file_prevents_the_start(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"sentinel monitor r1 10.0.0.1 6379\n", UNRECOGNIZED},
         {"sentinel 26379\n", UNRECOGNIZED},
@@ -177,9 +172,8 @@ static void an_error_in_the_file_prevents_the_start(void **unused)
     assert_true(sentinel_answers(sim, S1->id));
 }
 
-static void a_rewrite_removes_a_bad_value_but_not_an_unknown_line(void **unused)
+static void a_rewrite_removes_a_bad_value_but_not_an_unknown_line(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     write_conf(MONITOR "sentinel failover-timeout r1 0\n");
     assert_tell("SENTINEL FLUSHCONFIG", "OK");
@@ -189,9 +183,8 @@ static void a_rewrite_removes_a_bad_value_but_not_an_unknown_line(void **unused)
     assert_false(sentinel_conf_is_valid(sim, S1->id));
 }
 
-static void an_edit_that_cannot_be_simulated_is_refused(void **unused)
+static void an_edit_that_cannot_be_simulated_is_refused(void **)
 {
-    (void)unused;
     static const char *const lines[] = {"port 26380",
                                         "port 26379 1",
                                         "dir myid",
@@ -213,9 +206,8 @@ static void an_edit_that_cannot_be_simulated_is_refused(void **unused)
     assert_string_equal(read_conf(), MONITOR);
 }
 
-static void a_loopback_address_is_reported_until_the_master_changes(void **unused)
+static void a_loopback_address_is_reported_until_the_master_changes(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     say("add store local on m5");
     restart_with("sentinel monitor r1 127.0.0.1 6379 2\nsentinel known-replica r1 10.0.0.2 6379\n");
@@ -230,9 +222,8 @@ static void a_loopback_address_is_reported_until_the_master_changes(void **unuse
 
 /* --- The process and its disk ----------------------------------------------------------------- */
 
-static void a_restart_keeps_the_instances_and_reconnects_to_them(void **unused)
+static void a_restart_keeps_the_instances_and_reconnects_to_them(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "");
     send_hello(S2, R2, 1);
     say("tell s1 SENTINEL SET r1 quorum 3");
@@ -256,9 +247,8 @@ static void power_on(void)
         run_more_ms(sim, 10);
 }
 
-static void a_new_disk_loses_everything_once(void **unused)
+static void a_new_disk_loses_everything_once(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "");
     const uint64_t old_id = myid_of(S1);
     send_hello(S2, R2, 1);
@@ -277,9 +267,8 @@ static void a_new_disk_loses_everything_once(void **unused)
     assert_int_equal(myid_of(S1), new_id);
 }
 
-static void a_file_that_was_written_to_the_new_disk_is_loaded(void **unused)
+static void a_file_that_was_written_to_the_new_disk_is_loaded(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     say("destroy m5");
     run_more_ms(sim, 10);
@@ -288,9 +277,8 @@ static void a_file_that_was_written_to_the_new_disk_is_loaded(void **unused)
     assert_int_equal(sentinel_master(sim, S1->id), R3->id);
 }
 
-static void edits_and_new_names_free_the_old_text(void **unused)
+static void edits_and_new_names_free_the_old_text(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     write_conf(MONITOR);
     const uint64_t bytes = sim->region.arena_live;
@@ -303,9 +291,8 @@ static void edits_and_new_names_free_the_old_text(void **unused)
     assert_int_equal(sim->region.arena_live, after_load);
 }
 
-static void a_removed_sentinel_leaves_no_memory_behind(void **unused)
+static void a_removed_sentinel_leaves_no_memory_behind(void **)
 {
-    (void)unused;
     uint64_t bytes[3];
     start_sentinel(0, 0, "");
     for (unsigned i = 0; i < 3; i++) {
@@ -319,9 +306,8 @@ static void a_removed_sentinel_leaves_no_memory_behind(void **unused)
     assert_int_equal(bytes[2], bytes[1]);
 }
 
-static void watch_must_name_a_store_or_none(void **unused)
+static void watch_must_name_a_store_or_none(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     assert_int_equal(plain_try(sim, "add sentinel x on m1").id, ERROR_SENTINEL_NOWHERE);
     assert_int_equal(plain_try(sim, "add sentinel x on m1 watch=y").id, ERROR_NOTHING_NAMED);

@@ -27,9 +27,8 @@ static uint64_t failover_start_ms(void)
 
 /* --- sentinelAskMasterStateToOtherSentinels, sentinelCheckObjectivelyDown --------------------- */
 
-static void odown_needs_a_quorum_of_replies_from_the_last_5_seconds(void **unused)
+static void odown_needs_a_quorum_of_replies_from_the_last_5_seconds(void **)
 {
-    (void)unused;
     start_sentinel(1, 2, "quorum=3");
     request_vote(R1, S2, 1); /* This vote keeps s1 from starting its own failover. */
     fail_master();
@@ -50,9 +49,8 @@ static void odown_needs_a_quorum_of_replies_from_the_last_5_seconds(void **unuse
     assert_true(was_traced(TRACE_ODOWN_ENDED, R1->id, 2ULL << 32 | 3));
 }
 
-static void odown_ends_when_either_sentinel_sees_the_master_again(void **unused)
+static void odown_ends_when_either_sentinel_sees_the_master_again(void **)
 {
-    (void)unused;
     start_sentinel(0, 1, "");
     request_vote(R1, S2, 1);
     fail_master();
@@ -68,9 +66,8 @@ static void odown_ends_when_either_sentinel_sees_the_master_again(void **unused)
 
 /* --- sentinelVoteLeader, sentinelGetLeader ---------------------------------------------------- */
 
-static void the_first_candidate_of_an_epoch_gets_the_vote(void **unused)
+static void the_first_candidate_of_an_epoch_gets_the_vote(void **)
 {
-    (void)unused;
     start_sentinel(0, 2, "");
     assert_int_equal(request_vote(R1, NULL, 1).vote.down, 0);
     assert_int_equal(request_vote(R2, S2, 1).vote.leader, 0);
@@ -88,9 +85,8 @@ static void the_first_candidate_of_an_epoch_gets_the_vote(void **unused)
     assert_int_equal(conf_saved_ms(), 100);
 }
 
-static void a_restart_a_reset_and_a_switch_keep_only_the_epoch_of_a_vote(void **unused)
+static void a_restart_a_reset_and_a_switch_keep_only_the_epoch_of_a_vote(void **)
 {
-    (void)unused;
     start_sentinel(1, 2, "");
     request_vote(R1, S2, 1);
     restart_sentinel();
@@ -104,9 +100,8 @@ static void a_restart_a_reset_and_a_switch_keep_only_the_epoch_of_a_vote(void **
     assert_int_equal(request_vote(R2, S3, 3).vote.leader, 0);
 }
 
-static void a_leader_needs_a_majority_in_the_current_epoch(void **unused)
+static void a_leader_needs_a_majority_in_the_current_epoch(void **)
 {
-    (void)unused;
     start_sentinel(1, 3, "");
     send_hello(S2, R1, 1);
     fail_master();
@@ -132,9 +127,8 @@ static void a_leader_needs_a_majority_in_the_current_epoch(void **unused)
     same(sim, "s1.votes", 0);
 }
 
-static void a_leader_also_needs_the_quorum(void **unused)
+static void a_leader_also_needs_the_quorum(void **)
 {
-    (void)unused;
     start_sentinel(0, 2, "quorum=3");
     fail_master();
     S2->vote.vote.down = S3->vote.vote.down = 1;
@@ -154,9 +148,8 @@ static void a_leader_also_needs_the_quorum(void **unused)
     assert_field("SENTINELS", "voted-leader-epoch", "1");
 }
 
-static void a_candidate_votes_for_the_sentinel_that_is_ahead(void **unused)
+static void a_candidate_votes_for_the_sentinel_that_is_ahead(void **)
 {
-    (void)unused;
     start_sentinel(1, 4, "quorum=1 failover-timeout=500");
     fail_master();
     peer_vote(S2, S2, 2);
@@ -168,9 +161,8 @@ static void a_candidate_votes_for_the_sentinel_that_is_ahead(void **unused)
     assert_log_by(elapsed_ms() + 100, "");
 }
 
-static void a_candidate_ignores_the_votes_that_have_expired(void **unused)
+static void a_candidate_ignores_the_votes_that_have_expired(void **)
 {
-    (void)unused;
     start_sentinel(1, 3, "quorum=1 failover-timeout=3000");
     fail_master();
     peer_vote(S2, S2, 2);
@@ -182,9 +174,8 @@ static void a_candidate_ignores_the_votes_that_have_expired(void **unused)
     assert_contains(take_log_at(failover_start_ms() + 6000), "+vote-for-leader <s4> 2");
 }
 
-static void a_candidate_that_voted_in_a_later_epoch_does_not_count_its_own_vote(void **unused)
+static void a_candidate_that_voted_in_a_later_epoch_does_not_count_its_own_vote(void **)
 {
-    (void)unused;
     start_sentinel(1, 2, "quorum=1");
     fail_master();
     run_to(4101);
@@ -198,9 +189,8 @@ static void a_candidate_that_voted_in_a_later_epoch_does_not_count_its_own_vote(
 
 /* --- sentinelFailoverWaitStart, sentinelStartFailoverIfNeeded --------------------------------- */
 
-static void an_election_is_aborted_after_10_seconds(void **unused)
+static void an_election_is_aborted_after_10_seconds(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "quorum=1");
     fail_master();
     assert_log_by(4101, "+sdown " MASTER "\n+odown " MASTER " #quorum 1/1\n" TRY(1));
@@ -211,9 +201,8 @@ static void an_election_is_aborted_after_10_seconds(void **unused)
     assert_field("MASTER", "flags", "s_down,o_down,master");
 }
 
-static void an_election_ends_at_failover_timeout_and_is_retried_after_twice_that(void **unused)
+static void an_election_ends_at_failover_timeout_and_is_retried_after_twice_that(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "quorum=1 failover-timeout=2000");
     fail_master();
     take_log_at(4101);
@@ -225,9 +214,8 @@ static void an_election_ends_at_failover_timeout_and_is_retried_after_twice_that
     }
 }
 
-static void a_vote_for_another_sentinel_delays_a_failover(void **unused)
+static void a_vote_for_another_sentinel_delays_a_failover(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "quorum=1 failover-timeout=2000");
     fail_master();
     request_vote(R1, S2, 1);
@@ -236,9 +224,8 @@ static void a_vote_for_another_sentinel_delays_a_failover(void **unused)
     assert_log_at(start + 4000, TRY(2));
 }
 
-static void a_restart_a_reset_and_a_switch_end_a_failover_and_its_delay(void **unused)
+static void a_restart_a_reset_and_a_switch_end_a_failover_and_its_delay(void **)
 {
-    (void)unused;
     start_sentinel(0, 1, "quorum=1 down-after-milliseconds=400");
     peer_kill(R1);
     peer_kill(R2);
@@ -260,9 +247,8 @@ static uint32_t selected_replica(void)
     return replica != NULL ? replica->component : 0;
 }
 
-static void replicas_are_ranked_by_priority_then_offset_then_run_id(void **unused)
+static void replicas_are_ranked_by_priority_then_offset_then_run_id(void **)
 {
-    (void)unused;
     static const struct {
         uint32_t priority, offset, runid;
         bool wins;
@@ -281,9 +267,8 @@ static void replicas_are_ranked_by_priority_then_offset_then_run_id(void **unuse
     }
 }
 
-static void a_replica_must_be_connected_and_have_recent_replies(void **unused)
+static void a_replica_must_be_connected_and_have_recent_replies(void **)
 {
-    (void)unused;
     start_sentinel(3, 0, "");
     peer_kill(R2);
     R3->pong.type = RESP_MISCONF;
@@ -295,18 +280,16 @@ static void a_replica_must_be_connected_and_have_recent_replies(void **unused)
     assert_tell("SENTINEL FAILOVER r1", "(error) NOGOODSLAVE No suitable replica to promote");
 }
 
-static void info_may_be_only_5_seconds_old_while_the_master_is_down(void **unused)
+static void info_may_be_only_5_seconds_old_while_the_master_is_down(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     fail_master();
     assert_count_by(5000, selected_replica(), R2->id);
     assert_count_by(5001, selected_replica(), 0);
 }
 
-static void a_replica_may_lose_its_link_10_times_down_after_before_the_master_fails(void **unused)
+static void a_replica_may_lose_its_link_10_times_down_after_before_the_master_fails(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "");
     R2->info.info.link_down_s = 31;
     R3->info.info.link_down_s = 30;
@@ -319,9 +302,8 @@ static void a_replica_may_lose_its_link_10_times_down_after_before_the_master_fa
     assert_count_by(5101, selected_replica(), R2->id);
 }
 
-static void a_failover_without_a_good_replica_is_aborted(void **unused)
+static void a_failover_without_a_good_replica_is_aborted(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "quorum=1");
     R2->pong.type = RESP_MISCONF;
     fail_master();
@@ -352,9 +334,8 @@ static void select_r2(uint32_t replicas, const char *settings)
     assert_field("REPLICAS", "flags", "slave,promoted");
 }
 
-static void a_failover_is_aborted_if_the_selected_replica_stays_disconnected(void **unused)
+static void a_failover_is_aborted_if_the_selected_replica_stays_disconnected(void **)
 {
-    (void)unused;
     select_r2(1, "failover-timeout=3000");
     peer_kill(R2);
     assert_log_at(200 + 3001, "-failover-abort-slave-timeout " MASTER);
@@ -362,9 +343,8 @@ static void a_failover_is_aborted_if_the_selected_replica_stays_disconnected(voi
     assert_field("REPLICAS", "flags", "slave,disconnected");
 }
 
-static void a_failover_waits_for_the_selected_replica_to_reconnect(void **unused)
+static void a_failover_waits_for_the_selected_replica_to_reconnect(void **)
 {
-    (void)unused;
     select_r2(1, "");
     peer_close(R2, &R2->pubsub);
     peer_follow(R2, 0, false);
@@ -373,9 +353,8 @@ static void a_failover_waits_for_the_selected_replica_to_reconnect(void **unused
     assert_contains(take_log_at(1001), "+failover-state-wait-promotion " REPLICA(2));
 }
 
-static void a_failover_is_aborted_if_the_replica_is_not_promoted(void **unused)
+static void a_failover_is_aborted_if_the_replica_is_not_promoted(void **)
 {
-    (void)unused;
     select_r2(2, "failover-timeout=3000");
     R2->ignores_slaveof = true;
     peer_follow(R3, 0, false); /* Another master does not count. */
@@ -402,9 +381,8 @@ static void promote_r2(uint32_t replicas, const char *settings)
     assert_int_equal(conf_saved_ms(), 1001);
 }
 
-static void a_promotion_is_announced_and_saved_before_the_failover_ends(void **unused)
+static void a_promotion_is_announced_and_saved_before_the_failover_ends(void **)
 {
-    (void)unused;
     char conf[CONFIG_TEXT_BYTES];
     promote_r2(2, "");
     assert_count_by(1002, R1->hellos + R2->hellos + R3->hellos + S2->hellos, 4);
@@ -422,9 +400,8 @@ static void a_promotion_is_announced_and_saved_before_the_failover_ends(void **u
                     "known-replica r1 10.0.0.1 6379\nsentinel known-replica r1 10.0.0.3 6379\n");
 }
 
-static void a_leader_that_restarts_after_the_promotion_keeps_the_new_master(void **unused)
+static void a_leader_that_restarts_after_the_promotion_keeps_the_new_master(void **)
 {
-    (void)unused;
     promote_r2(2, "");
     restart_sentinel();
     assert_contains(take_log(), "+monitor master r1 10.0.0.2 6379 quorum 2");
@@ -434,18 +411,16 @@ static void a_leader_that_restarts_after_the_promotion_keeps_the_new_master(void
     assert_log_by(2000, "");
 }
 
-static void a_leader_that_restarts_before_the_promotion_keeps_the_old_master(void **unused)
+static void a_leader_that_restarts_before_the_promotion_keeps_the_old_master(void **)
 {
-    (void)unused;
     select_r2(1, "");
     restart_sentinel();
     assert_contains(take_log(), "+monitor " MASTER);
     assert_log_by(2000, "");
 }
 
-static void replicas_are_reconfigured_one_at_a_time(void **unused)
+static void replicas_are_reconfigured_one_at_a_time(void **)
 {
-    (void)unused;
     promote_r2(3, "");
     assert_log_by(1002, "+slave-reconf-sent " REPLICA(3));
     assert_contains(say("tell s1 SENTINEL REPLICAS r1"), "flags slave,reconf_sent\n");
@@ -467,9 +442,8 @@ static void replicas_are_reconfigured_one_at_a_time(void **unused)
 }
 
 /* Redis marks the replica as done, but then falls through and sends the command once more. */
-static void a_replica_that_ignores_the_command_is_given_up_after_10_seconds(void **unused)
+static void a_replica_that_ignores_the_command_is_given_up_after_10_seconds(void **)
 {
-    (void)unused;
     promote_r2(3, "parallel-syncs=3");
     R3->ignores_slaveof = true;
     assert_log_by(1002, "+slave-reconf-sent " REPLICA(3) "\n+slave-reconf-sent " REPLICA(4));
@@ -481,9 +455,8 @@ static void a_replica_that_ignores_the_command_is_given_up_after_10_seconds(void
 }
 
 /* The 10 s limit is not checked while all of parallel-syncs are in use. */
-static void at_failover_timeout_the_remaining_replicas_get_the_command(void **unused)
+static void at_failover_timeout_the_remaining_replicas_get_the_command(void **)
 {
-    (void)unused;
     promote_r2(3, "failover-timeout=12000");
     R3->ignores_slaveof = true;
     take_log_at(1002);
@@ -494,9 +467,8 @@ static void at_failover_timeout_the_remaining_replicas_get_the_command(void **un
     assert_int_equal(R4->slaveof.address.master, R2->id);
 }
 
-static void a_disconnected_replica_gets_no_command(void **unused)
+static void a_disconnected_replica_gets_no_command(void **)
 {
-    (void)unused;
     promote_r2(2, "failover-timeout=3000");
     tcp_unlisten(sim, R3->id);
     peer_close(R3, &R3->pubsub);
@@ -505,18 +477,16 @@ static void a_disconnected_replica_gets_no_command(void **unused)
     assert_int_equal(R3->slaveofs, 0);
 }
 
-static void a_failover_does_not_wait_for_replicas_that_are_down(void **unused)
+static void a_failover_does_not_wait_for_replicas_that_are_down(void **)
 {
-    (void)unused;
     promote_r2(3, "down-after-milliseconds=3000");
     R3->pong.type = R4->pong.type = RESP_MISCONF;
     assert_contains(take_log_at(2100 + 3001), "+sdown " REPLICA(4));
     assert_contains(take_log_at(2100 + 3002), "+failover-end " MASTER "\n" SWITCH);
 }
 
-static void a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done(void **unused)
+static void a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done(void **)
 {
-    (void)unused;
     promote_r2(3, "parallel-syncs=2");
     run_to(1002);
     peer_follow(R4, R2->id, true);
@@ -524,9 +494,8 @@ static void a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done(
     assert_log_by(3000, "");
 }
 
-static void a_failover_does_not_end_while_the_new_master_is_down(void **unused)
+static void a_failover_does_not_end_while_the_new_master_is_down(void **)
 {
-    (void)unused;
     promote_r2(2, "down-after-milliseconds=3000 failover-timeout=5000 quorum=1");
     R1->pong.type = R2->pong.type = RESP_MISCONF;
     assert_contains(take_log_at(5101), "+sdown " REPLICA(2));

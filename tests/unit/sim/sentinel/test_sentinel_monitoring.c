@@ -7,9 +7,8 @@
 
 /* --- sentinelTimer, sentinelSendPeriodicCommands ---------------------------------------------- */
 
-static void the_timer_fires_10_to_19_times_a_second(void **unused)
+static void the_timer_fires_10_to_19_times_a_second(void **)
 {
-    (void)unused;
     uint64_t min = UINT64_MAX, max = 0;
     start_sentinel(0, 0, "");
     for (unsigned i = 0; i < 100; i++) {
@@ -24,9 +23,8 @@ static void the_timer_fires_10_to_19_times_a_second(void **unused)
     assert_int_equal(max, 1000 / 10);
 }
 
-static void ping_hello_and_info_have_their_periods(void **unused)
+static void ping_hello_and_info_have_their_periods(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "");
     assert_count_at(1001, R1->pings, 2);
     assert_count_at(2001, R1->hellos, 1);
@@ -41,18 +39,16 @@ static void ping_hello_and_info_have_their_periods(void **unused)
     assert_int_equal(open_connections(), 5);
 }
 
-static void a_short_down_after_shortens_the_ping_period(void **unused)
+static void a_short_down_after_shortens_the_ping_period(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=400");
     R1->is_silent = true;
     assert_count_at(401, R1->pings, 2);
     assert_count_at(602, R1->pings, 3);
 }
 
-static void a_replica_without_a_link_gets_info_every_second(void **unused)
+static void a_replica_without_a_link_gets_info_every_second(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     R1->info.info.link_down_s = R2->info.info.link_down_s = UINT32_MAX;
     peer_report(R1);
@@ -62,9 +58,8 @@ static void a_replica_without_a_link_gets_info_every_second(void **unused)
     assert_int_equal(R1->infos, 1);
 }
 
-static void periodic_commands_stop_while_100_are_pending(void **unused)
+static void periodic_commands_stop_while_100_are_pending(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=100000");
     R1->is_silent = true;
     run_to(30000);
@@ -90,9 +85,8 @@ static void periodic_commands_stop_while_100_are_pending(void **unused)
 
 /* --- sentinelReconnectInstance ---------------------------------------------------------------- */
 
-static void only_the_closed_connection_is_reopened_once_a_second(void **unused)
+static void only_the_closed_connection_is_reopened_once_a_second(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     peer_close(R2, &R2->pubsub);
     peer_close(R1, &R1->pubsub);
@@ -111,9 +105,8 @@ static void only_the_closed_connection_is_reopened_once_a_second(void **unused)
     assert_int_equal(open_connections(), 4);
 }
 
-static void silent_connections_are_kept_for_15_seconds(void **unused)
+static void silent_connections_are_kept_for_15_seconds(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=3000");
     R1->is_silent = true;
     assert_count_by(15000, open_connections(), 2);
@@ -122,9 +115,8 @@ static void silent_connections_are_kept_for_15_seconds(void **unused)
     assert_count_by(15002, open_connections(), 2);
 }
 
-static void a_ping_may_be_pending_for_half_of_down_after(void **unused)
+static void a_ping_may_be_pending_for_half_of_down_after(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=4000");
     run_to(15000);
     R1->is_silent = true;
@@ -133,9 +125,8 @@ static void a_ping_may_be_pending_for_half_of_down_after(void **unused)
     assert_count_by(15400 + 2002, open_connections(), 2);
 }
 
-static void error_replies_keep_the_connection_open(void **unused)
+static void error_replies_keep_the_connection_open(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=4000");
     R1->pong.type = RESP_MISCONF;
     assert_count_by(16500, R1->socket_count, 2);
@@ -144,16 +135,14 @@ static void error_replies_keep_the_connection_open(void **unused)
     assert_count_by(16500 + 2001, open_connections(), 1);
 }
 
-static void a_healthy_connection_stays_open_between_pings(void **unused)
+static void a_healthy_connection_stays_open_between_pings(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=400");
     assert_count_by(17000, R1->socket_count, 2);
 }
 
-static void a_subscription_is_reopened_after_6_idle_seconds(void **unused)
+static void a_subscription_is_reopened_after_6_idle_seconds(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     run_to(10500); /* The fifth hello has just come back. */
     R1->pubsub = 0;
@@ -162,9 +151,8 @@ static void a_subscription_is_reopened_after_6_idle_seconds(void **unused)
     assert_count_by(16502, R1->subscribes, 2);
 }
 
-static void a_removed_instance_is_not_confused_with_a_new_one(void **unused)
+static void a_removed_instance_is_not_confused_with_a_new_one(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "down-after-milliseconds=3000");
     peer_kill(R2);
     peer_kill(R3);
@@ -177,9 +165,8 @@ static void a_removed_instance_is_not_confused_with_a_new_one(void **unused)
     assert_field("REPLICAS", "flags", "s_down,slave,disconnected");
 }
 
-static void a_removed_master_is_checked_anew_after_a_restart(void **unused)
+static void a_removed_master_is_checked_anew_after_a_restart(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=400");
     peer_kill(R1);
     say("remove r1");
@@ -190,9 +177,8 @@ static void a_removed_master_is_checked_anew_after_a_restart(void **unused)
 
 /* --- sentinelCheckSubjectivelyDown, sentinelPingReplyCallback --------------------------------- */
 
-static void sdown_counts_from_the_first_unanswered_ping(void **unused)
+static void sdown_counts_from_the_first_unanswered_ping(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=3000");
     R1->is_silent = true;
     run_to(1000);
@@ -208,9 +194,8 @@ static void sdown_counts_from_the_first_unanswered_ping(void **unused)
     same(sim, "s1.sdown", 0);
 }
 
-static void without_a_connection_sdown_counts_from_the_last_reply(void **unused)
+static void without_a_connection_sdown_counts_from_the_last_reply(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "down-after-milliseconds=400");
     run_to(500);
     peer_kill(R2);
@@ -219,9 +204,8 @@ static void without_a_connection_sdown_counts_from_the_last_reply(void **unused)
     assert_int_equal(sentinel_views(sim, S1->id), 1);
 }
 
-static void loading_and_masterdown_are_valid_replies_but_misconf_is_not(void **unused)
+static void loading_and_masterdown_are_valid_replies_but_misconf_is_not(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "down-after-milliseconds=3000");
     R1->pong.type = RESP_LOADING;
     R2->pong.type = RESP_MASTERDOWN;
@@ -230,9 +214,8 @@ static void loading_and_masterdown_are_valid_replies_but_misconf_is_not(void **u
     assert_count_by(6000, R3->script_kills, 0);
 }
 
-static void a_busy_script_is_killed_once_for_each_sdown(void **unused)
+static void a_busy_script_is_killed_once_for_each_sdown(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "down-after-milliseconds=3000");
     R1->pong.type = RESP_BUSY;
     assert_count_at(4301, R1->script_kills, 1);
@@ -245,9 +228,8 @@ static void a_busy_script_is_killed_once_for_each_sdown(void **unused)
     assert_count_by(15000, R1->script_kills, 2);
 }
 
-static void a_master_that_reports_the_replica_role_is_down_20_seconds_later(void **unused)
+static void a_master_that_reports_the_replica_role_is_down_20_seconds_later(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "down-after-milliseconds=3000");
     run_to(500);
     peer_follow(R1, R4->id, true);
@@ -257,9 +239,8 @@ static void a_master_that_reports_the_replica_role_is_down_20_seconds_later(void
 
 /* --- sentinelCheckTiltCondition --------------------------------------------------------------- */
 
-static void a_gap_of_over_2_seconds_suspends_all_actions_for_30_seconds(void **unused)
+static void a_gap_of_over_2_seconds_suspends_all_actions_for_30_seconds(void **)
 {
-    (void)unused;
     start_sentinel(2, 0, "down-after-milliseconds=3000");
     tick_at(2000);
     assert_log("");
@@ -274,9 +255,8 @@ static void a_gap_of_over_2_seconds_suspends_all_actions_for_30_seconds(void **u
     assert_log_by(34100, "");
 }
 
-static void a_tilted_sentinel_does_not_confirm_that_the_master_is_down(void **unused)
+static void a_tilted_sentinel_does_not_confirm_that_the_master_is_down(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "down-after-milliseconds=400");
     peer_kill(R1);
     assert_log_at(401, "+sdown " MASTER);
@@ -288,9 +268,8 @@ static void a_tilted_sentinel_does_not_confirm_that_the_master_is_down(void **un
     assert_int_equal(request_vote(R1, NULL, 0).vote.down, 0);
 }
 
-static void a_pause_causes_tilt_and_a_restart_ends_it(void **unused)
+static void a_pause_causes_tilt_and_a_restart_ends_it(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     for (unsigned i = 0; i < 2; i++) {
         take_log();
@@ -310,9 +289,8 @@ static void a_pause_causes_tilt_and_a_restart_ends_it(void **unused)
 
 /* --- sentinelRefreshInstanceInfo, sentinelMasterLooksSane ------------------------------------- */
 
-static void replicas_are_discovered_only_through_the_master(void **unused)
+static void replicas_are_discovered_only_through_the_master(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     run_to(500);
     listed_replicas = 3;
@@ -335,9 +313,8 @@ static const char *report_at(const struct peer *peer, uint64_t ms)
     return take_log();
 }
 
-static void a_second_master_is_converted_after_8_seconds(void **unused)
+static void a_second_master_is_converted_after_8_seconds(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "failover-timeout=1000");
     peer_follow(R2, 0, false);
     assert_string_equal(report_at(R2, 500), "");
@@ -348,9 +325,8 @@ static void a_second_master_is_converted_after_8_seconds(void **unused)
     assert_true(was_traced(TRACE_CONVERTED, R2->id, R1->id));
 }
 
-static void a_replica_of_another_master_is_fixed_after_failover_timeout(void **unused)
+static void a_replica_of_another_master_is_fixed_after_failover_timeout(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "failover-timeout=3000");
     peer_follow(R2, R4->id, true);
     assert_string_equal(report_at(R2, 500), "");
@@ -384,9 +360,8 @@ static unsigned corrections_at(uint64_t ms)
     return count + (report_at(R3, ms)[0] != '\0');
 }
 
-static void a_recent_sdown_delays_corrections(void **unused)
+static void a_recent_sdown_delays_corrections(void **)
 {
-    (void)unused;
     start_with_wrong_replicas();
     R2->pong.type = R3->pong.type = RESP_MISCONF;
     run_to(4101);
@@ -395,9 +370,8 @@ static void a_recent_sdown_delays_corrections(void **unused)
     assert_int_equal(corrections_at(4101 + 8001), 2);
 }
 
-static void a_replica_is_corrected_only_while_it_is_connected(void **unused)
+static void a_replica_is_corrected_only_while_it_is_connected(void **)
 {
-    (void)unused;
     start_with_wrong_replicas();
     run_to(9000);
     peer_close(R2, &R2->pubsub);
@@ -408,9 +382,8 @@ static void a_replica_is_corrected_only_while_it_is_connected(void **unused)
     assert_int_equal(corrections_at(9100), 2);
 }
 
-static void corrections_need_a_master_that_looks_sane(void **unused)
+static void corrections_need_a_master_that_looks_sane(void **)
 {
-    (void)unused;
     start_with_wrong_replicas();
     R1->fails_info = true;
     assert_int_equal(corrections_at(19999), 2);
@@ -427,9 +400,8 @@ static void corrections_need_a_master_that_looks_sane(void **unused)
 
 /* --- sentinelProcessHelloMessage -------------------------------------------------------------- */
 
-static void a_hello_introduces_a_sentinel_and_a_new_id_replaces_it(void **unused)
+static void a_hello_introduces_a_sentinel_and_a_new_id_replaces_it(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     send_hello(S3, R1, 0);
     take_log_at(500);
@@ -448,9 +420,8 @@ static void a_hello_introduces_a_sentinel_and_a_new_id_replaces_it(void **unused
     assert_int_equal(open_connections(), 4);
 }
 
-static void only_a_newer_configuration_switches_the_master(void **unused)
+static void only_a_newer_configuration_switches_the_master(void **)
 {
-    (void)unused;
     start_sentinel(2, 1, "");
     run_to(100);
     send_hello(S2, R1, 2);
@@ -474,9 +445,8 @@ static void only_a_newer_configuration_switches_the_master(void **unused)
     same(sim, "s1.failovers", 2);
 }
 
-static void a_hello_about_another_master_name_is_ignored(void **unused)
+static void a_hello_about_another_master_name_is_ignored(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     for (unsigned i = 2; i <= 3; i++) {
         say("resume s%u", i);
@@ -497,9 +467,8 @@ static void a_hello_about_another_master_name_is_ignored(void **unused)
     same(sim, "s1.sentinels", 3);
 }
 
-static void a_hello_from_a_removed_sentinel_is_ignored(void **unused)
+static void a_hello_from_a_removed_sentinel_is_ignored(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     const struct message hello = hello_of(S2, R1, 0);
     say("remove s2");

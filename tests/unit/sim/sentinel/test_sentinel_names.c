@@ -71,9 +71,8 @@ static void assert_master_named(struct world *world, const char *address)
     }
 }
 
-static void a_master_keeps_its_name_over_failovers(void **unused)
+static void a_master_keeps_its_name_over_failovers(void **)
 {
-    (void)unused;
     struct world *world = open_sentinel_world("");
     assert_master_named(world, "10.0.0.1");
     plain_say(world, "kill r1");
@@ -92,9 +91,8 @@ static void a_master_keeps_its_name_over_failovers(void **unused)
 }
 
 /* After SENTINEL RESET, the next INFO and hello messages rediscover the other instances. */
-static void a_reset_rediscovers_all_instances(void **unused)
+static void a_reset_rediscovers_all_instances(void **)
 {
-    (void)unused;
     struct world *world = open_sentinel_world("");
     assert_string_equal(tell_reply(world, "s1 SENTINEL RESET x*"), "(integer) 0\n");
     same(world, "s1.slaves", 2);
@@ -135,9 +133,8 @@ static struct world *fail_over_and_restart(const char *parameters)
 }
 
 /* Redis's CONFIG REWRITE writes all current settings, not only the new master. */
-static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
+static void a_failover_rewrites_the_files_of_reconfigured_servers(void **)
 {
-    (void)unused;
     struct world *world = fail_over_and_restart("config-file=/etc/redis/redis.conf");
     assert_string_equal(tell_reply(world, "r1 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
@@ -149,9 +146,8 @@ static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
 }
 
 /* This applies to worlds that name no configuration file. */
-static void without_a_file_only_the_master_is_kept(void **unused)
+static void without_a_file_only_the_master_is_kept(void **)
 {
-    (void)unused;
     struct world *world = fail_over_and_restart("");
     assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
@@ -180,9 +176,8 @@ static bool log_has_in_order(struct world *world, const char *const *expected)
 }
 
 /* r3 is reconfigured to follow the new master but cannot reach it. */
-static void a_failover_that_times_out_still_ends(void **unused)
+static void a_failover_that_times_out_still_ends(void **)
 {
-    (void)unused;
     static const char *const steps[] = {
         "+new-epoch 1",
         "+try-failover master r1",

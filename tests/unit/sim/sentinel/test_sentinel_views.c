@@ -15,9 +15,8 @@ static const char *report(void)
     return compact;
 }
 
-static void the_report_has_a_row_for_each_change_and_each_vote(void **unused)
+static void the_report_has_a_row_for_each_change_and_each_vote(void **)
 {
-    (void)unused;
     start_sentinel(1, 1, "down-after-milliseconds=400");
     say("remove s3");
     say("remove s4");
@@ -54,9 +53,8 @@ static void the_report_has_a_row_for_each_change_and_each_vote(void **unused)
     assert_string_equal(report(), "There are no Sentinels.\n");
 }
 
-static void odown_is_marked_only_in_the_row_that_reaches_it(void **unused)
+static void odown_is_marked_only_in_the_row_that_reaches_it(void **)
 {
-    (void)unused;
     struct sentinel_story story;
     char marks[100];
     struct text text = TEXT_CLEARED(marks);
@@ -74,9 +72,8 @@ static void odown_is_marked_only_in_the_row_that_reaches_it(void **unused)
     assert_contains(report(), " r1 odown r1\n");
 }
 
-static void a_forgotten_vote_adds_no_row(void **unused)
+static void a_forgotten_vote_adds_no_row(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     request_vote(R1, S2, 1);
     run_to(100);
@@ -84,9 +81,8 @@ static void a_forgotten_vote_adds_no_row(void **unused)
     assert_null(strstr(report(), "100.100"));
 }
 
-static void the_history_has_8_columns_and_the_last_256_views(void **unused)
+static void the_history_has_8_columns_and_the_last_256_views(void **)
 {
-    (void)unused;
     struct sentinel_story story;
     start_sentinel(0, 0, "");
     for (unsigned epoch = 1; epoch <= 260; epoch++)
@@ -101,10 +97,8 @@ static void the_history_has_8_columns_and_the_last_256_views(void **unused)
     assert_int_equal(story.more, 1);
 }
 
-static void
-the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(void **unused)
+static void the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(void **)
 {
-    (void)unused;
     start_sentinel(1, 0, "");
     send_hello(S2, R2, 1);
     say("kill s3");
@@ -120,9 +114,8 @@ the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(
     assert_int_equal(sentinel_ask(sim, R3->id, "s2,other", R3->id), R1->id);
 }
 
-static void a_vote_for_a_removed_sentinel_has_no_name(void **unused)
+static void a_vote_for_a_removed_sentinel_has_no_name(void **)
 {
-    (void)unused;
     start_sentinel(0, 0, "");
     request_vote(R1, S2, 1);
     say("remove s2");
@@ -130,9 +123,8 @@ static void a_vote_for_a_removed_sentinel_has_no_name(void **unused)
     assert_int_equal(sentinel_view(sim, S1->id, sentinel_views(sim, S1->id) - 1).vote, 0);
 }
 
-static void via_must_name_sentinels(void **unused)
+static void via_must_name_sentinels(void **)
 {
-    (void)unused;
     struct error error;
     start_sentinel(0, 0, "");
     assert_true(sentinel_check_names(sim, "s1,s2", 0, &error));

@@ -39,7 +39,7 @@ static void expect_problem(const char *environment, const char *yaml, enum app_p
                  config.message);
 }
 
-static void yaml_errors_are_snakeyamls(void **unused)
+static void yaml_errors_are_snakeyamls(void **)
 {
     static const char *const rows[][2] = {
         {"a:\n\tb: 1\n", "(Do not use \\t(TAB) for indentation)\n in 'reader', line 2, column 1:"},
@@ -60,12 +60,11 @@ static void yaml_errors_are_snakeyamls(void **unused)
         {"a: 1\n- x\n", "expected <block end>, but found '-'"},
         {"a: - x\n", "sequence entries are not allowed here"},
         {"a: x\1y\n", "special characters are not allowed"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         expect_problem("", rows[i][0], APP_PROBLEM_YAML, rows[i][1]);
 }
 
-static void wrong_values_fail_as_in_spring(void **unused)
+static void wrong_values_fail_as_in_spring(void **)
 {
     static const char *const exceptions[][2] = {
         {URL ARCHIVE, "Could not resolve placeholder 'chat.inbound-threads'"},
@@ -88,7 +87,6 @@ static void wrong_values_fail_as_in_spring(void **unused)
         {VALID "spring.datasource.hikari.maximum-pool-size:\n", "A null value cannot be assigned"},
         {VALID "server:\n  port: http\n",
          "Value: \"http\"\n    Origin: URL [file:application.yml] - 5:9"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof exceptions / sizeof *exceptions; i++)
         expect_problem("", exceptions[i][0], APP_PROBLEM_VALUE, exceptions[i][1]);
     for (size_t i = 0; i < sizeof reports / sizeof *reports; i++)
@@ -96,7 +94,7 @@ static void wrong_values_fail_as_in_spring(void **unused)
     expect_problem(NULL, VALID, APP_PROBLEM_ENVIRONMENT, "Failed to load environment files");
 }
 
-static void wrong_options_stop_the_jvm(void **unused)
+static void wrong_options_stop_the_jvm(void **)
 {
     static const char *const rows[][2] = {
         {"JAVA_OPTS=-Xms1g -Xmx320m", "Initial heap size set to a larger value than the maximum"},
@@ -122,12 +120,11 @@ static void wrong_options_stop_the_jvm(void **unused)
         {"JAVA_OPTS=-XX:MaxRAMPercentage=175", "Improperly specified VM option"},
         {"JAVA_OPTS=-XX:+UseSerialGC -XX:+UseG1GC", "Multiple garbage collectors selected"},
         {"JAVA_OPTS=-Xss1k", "Specify at least 136k"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         expect_problem(rows[i][0], VALID, APP_PROBLEM_JVM, rows[i][1]);
 }
 
-static void the_jvm_chooses_its_heap(void **unused)
+static void the_jvm_chooses_its_heap(void **)
 {
     static const struct {
         const char *environment;
@@ -144,7 +141,6 @@ static void the_jvm_chooses_its_heap(void **unused)
         {"JAVA_OPTS=-XX:MaxRAM=200m -XX:MinRAMPercentage=25", 50, 8, GC_SERIAL},
         {"JAVA_OPTS=-XX:+UnlockExperimentalVMOptions -XX:G1NewSizePercent=20", 256, 16, GC_SERIAL},
         {"JAVA_OPTS=-XX:InitialRAMPercentage=75", 256, 256, GC_SERIAL}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_true(read_files(rows[i].environment, VALID));
         assert_int_equal(config.settings.heap_bytes, MEBIBYTES(rows[i].max_mib));
@@ -153,7 +149,7 @@ static void the_jvm_chooses_its_heap(void **unused)
     }
 }
 
-static void sources_override_each_other(void **unused)
+static void sources_override_each_other(void **)
 {
     static const struct {
         const char *environment, *yaml;
@@ -166,16 +162,14 @@ static void sources_override_each_other(void **unused)
                 {"N=6", URL ARCHIVE "chat.inbound-threads: ${N:5}\n", 6},
                 {"CHAT_INBOUND_THREADS=7", VALID, 7},
                 {"CHAT_INBOUNDTHREADS=7\nJAVA_OPTS=-Dchat.inbound-threads=9", VALID, 9}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_true(read_files(rows[i].environment, rows[i].yaml));
         assert_int_equal(config.settings.inbound_threads, rows[i].threads);
     }
 }
 
-static void the_rest_is_noted_or_refused(void **unused)
+static void the_rest_is_noted_or_refused(void **)
 {
-    (void)unused;
     assert_true(read_files("TZ=UTC\nJAVA_OPTS=-XX:+HeapDumpOnOutOfMemoryError -Da=b -XX:+UseG1GC",
                            VALID "logging:\n  files:\n  - x\n"));
     assert_string_equal(config.ignored,
@@ -222,9 +216,8 @@ static void append_random_setting(struct text *text, uint64_t *state, const char
                 line_end);
 }
 
-static void every_spelling_gives_the_same_settings(void **unused)
+static void every_spelling_gives_the_same_settings(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= 500; seed++) {
         uint64_t state = seed;
         const uint64_t threads = 1 + draws_next(&state, 999), pool = 1 + draws_next(&state, 999);
@@ -247,13 +240,12 @@ static void every_spelling_gives_the_same_settings(void **unused)
 }
 
 /* The syntax is that of Spring Boot's OriginTrackedPropertiesLoader. */
-static void properties_override_yaml_but_not_the_environment(void **unused)
+static void properties_override_yaml_but_not_the_environment(void **)
 {
     static const char *const spellings[] = {
         "chat.inbound-threads=12",         "  chat.inboundThreads : 12\r\n",
         "chat.inbound-threads 12\n",       "# a\n! b\n\nchat.inbound-threads=1\\\n   2\n",
         "chat.inbound\\-threads=\\1\\2\\", "chat.inbound-threads=3\nchat.inbound-threads=12\n"};
-    (void)unused;
     for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
         assert_true(read_all_files("", VALID, spellings[i]));
         assert_int_equal(config.settings.inbound_threads, 12);

@@ -187,15 +187,13 @@ static int64_t account(struct world *world)
     return missed;
 }
 
-static void count_received_message(void *user, struct world *world, const struct record *record)
+static void count_received_message(void *user, struct world *, const struct record *record)
 {
-    (void)world;
     *(int64_t *)user += record->what == TRACE_MESSAGE_DELIVERED;
 }
 
-static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
+static void every_delivery_ends_once_whatever_happens_to_the_bus(void **)
 {
-    (void)unused;
     int64_t missed = 0, delivered = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();

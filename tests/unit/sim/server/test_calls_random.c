@@ -95,9 +95,8 @@ static void one_world(uint64_t seed)
     plain_close(world);
 }
 
-static void nothing_is_left_waiting(void **unused)
+static void nothing_is_left_waiting(void **)
 {
-    (void)unused;
     for (uint64_t seed = 1; seed <= 60; seed++)
         one_world(seed);
 }

@@ -90,9 +90,8 @@ static struct history_gap phone_gap(const struct world *world)
 
 /* --- Catching up ------------------------------------------------------------------------------ */
 
-static void a_full_page_is_followed_by_another_request(void **unused)
+static void a_full_page_is_followed_by_another_request(void **)
 {
-    (void)unused;
     static const int64_t rows[][2] = {{99, 1}, {100, 2}, {250, 3}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = chat_open(INSERT, SELECT, "catch_up=reconnect");
@@ -111,9 +110,8 @@ static void a_full_page_is_followed_by_another_request(void **unused)
     }
 }
 
-static void only_a_later_message_reveals_a_gap(void **unused)
+static void only_a_later_message_reveals_a_gap(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "kill hub");
     send_messages(world, 3);
@@ -133,9 +131,8 @@ static void only_a_later_message_reveals_a_gap(void **unused)
     close_chat(world);
 }
 
-static void one_request_is_open_at_a_time(void **unused)
+static void one_request_is_open_at_a_time(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, "sleep 500ms", "catch_up=gap");
     plain_say(world, "kill hub");
     send_messages(world, 3);
@@ -147,9 +144,8 @@ static void one_request_is_open_at_a_time(void **unused)
     close_chat(world);
 }
 
-static void a_failed_route_closes_the_connection(void **unused)
+static void a_failed_route_closes_the_connection(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, "throw broken", "catch_up=gap");
     between(world, "sync.runs", 5, 11);
     between(world, "phone.retries", 5, 11);
@@ -159,9 +155,8 @@ static void a_failed_route_closes_the_connection(void **unused)
     close_chat(world);
 }
 
-static void a_page_that_does_not_fit_closes_the_connection(void **unused)
+static void a_page_that_does_not_fit_closes_the_connection(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "set talker value=10KB");
     plain_say(world, "set chat-2 tcp_wmem=64KB");
@@ -174,9 +169,8 @@ static void a_page_that_does_not_fit_closes_the_connection(void **unused)
     close_chat(world);
 }
 
-static void without_a_route_the_page_is_empty_and_closes_the_gap(void **unused)
+static void without_a_route_the_page_is_empty_and_closes_the_gap(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "set b history_route=\"\"");
     send_while_phone_offline(world, 3);
@@ -188,9 +182,8 @@ static void without_a_route_the_page_is_empty_and_closes_the_gap(void **unused)
     close_chat(world);
 }
 
-static void deleted_rows_are_skipped_and_keep_their_ids(void **unused)
+static void deleted_rows_are_skipped_and_keep_their_ids(void **)
 {
-    (void)unused;
     struct world *world = chat_open(
         INSERT "; n = incr hub sent; if n > 2 return; delete messages id", SELECT, "catch_up=gap");
     send_while_phone_offline(world, 5);
@@ -203,9 +196,8 @@ static void deleted_rows_are_skipped_and_keep_their_ids(void **unused)
     close_chat(world);
 }
 
-static void the_ids_of_lost_rows_are_not_reused(void **unused)
+static void the_ids_of_lost_rows_are_not_reused(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     send_while_phone_offline(world, 2);
     plain_say(world, "set db synchronous_commit=off wal_writer_delay=10000");
@@ -224,9 +216,8 @@ static void the_ids_of_lost_rows_are_not_reused(void **unused)
     close_chat(world);
 }
 
-static void a_late_original_is_not_counted_as_recovered(void **unused)
+static void a_late_original_is_not_counted_as_recovered(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT "; sleep 5s", SELECT, "catch_up=reconnect");
     send_messages(world, 1);
     run_and_wait(world, "restart phone");
@@ -240,9 +231,8 @@ static void a_late_original_is_not_counted_as_recovered(void **unused)
     close_chat(world);
 }
 
-static void routes_get_the_room_and_the_member(void **unused)
+static void routes_get_the_room_and_the_member(void **)
 {
-    (void)unused;
     struct world *world = chat_open("n = key * 100; insert notes id = n + user",
                                     "n = key * 10000; insert notes id = n + user", "");
     plain_say(world, "set talker room=1");
@@ -256,9 +246,8 @@ static void routes_get_the_room_and_the_member(void **unused)
 
 /* --- Resending -------------------------------------------------------------------------------- */
 
-static void the_next_message_waits_for_the_acknowledgment(void **unused)
+static void the_next_message_waits_for_the_acknowledgment(void **)
 {
-    (void)unused;
     struct world *world = chat_open("throw broken", SELECT, "");
     plain_say(world, "set talker resend=yes send=100/s");
     run_more_ms(world, 5500);
@@ -278,9 +267,8 @@ static void the_next_message_waits_for_the_acknowledgment(void **unused)
     close_chat(world);
 }
 
-static void resends_back_off_and_start_over_on_a_new_connection(void **unused)
+static void resends_back_off_and_start_over_on_a_new_connection(void **)
 {
-    (void)unused;
     struct world *world = chat_open("throw broken", SELECT, "");
     plain_say(world, "set talker resend=yes resend_delay=4s resend_delay_max=16s");
     send_messages(world, 1);
@@ -299,9 +287,8 @@ static void resends_back_off_and_start_over_on_a_new_connection(void **unused)
     close_chat(world);
 }
 
-static void jitter_only_lengthens_the_wait(void **unused)
+static void jitter_only_lengthens_the_wait(void **)
 {
-    (void)unused;
     struct world *world = chat_open("throw broken", SELECT, "");
     plain_say(world, "set talker resend=yes resend_delay=100ms resend_jitter=50%");
     send_messages(world, 1);
@@ -310,9 +297,8 @@ static void jitter_only_lengthens_the_wait(void **unused)
     close_chat(world);
 }
 
-static void an_acknowledgment_after_a_failed_publish_reveals_the_gap(void **unused)
+static void an_acknowledgment_after_a_failed_publish_reveals_the_gap(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "");
     plain_say(world, "set a ack_after=publish redis_client=lettuce redis_timeout=2s");
     plain_say(world, "set talker catch_up=gap catch_up_on_ack=yes");
@@ -334,9 +320,8 @@ static void an_acknowledgment_after_a_failed_publish_reveals_the_gap(void **unus
     close_chat(world);
 }
 
-static void the_interval_finds_a_gap_in_a_quiet_room(void **unused)
+static void the_interval_finds_a_gap_in_a_quiet_room(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap catch_up_interval=30s");
     plain_say(world, "kill hub");
     send_messages(world, 1);
@@ -347,9 +332,8 @@ static void the_interval_finds_a_gap_in_a_quiet_room(void **unused)
     close_chat(world);
 }
 
-static void a_failed_fetch_can_keep_the_connection(void **unused)
+static void a_failed_fetch_can_keep_the_connection(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap catch_up_interval=2s");
     plain_say(world, "set b history_failure=reply");
     plain_say(world, "route sync \"throw broken\"");
@@ -363,9 +347,8 @@ static void a_failed_fetch_can_keep_the_connection(void **unused)
     close_chat(world);
 }
 
-static void a_named_return_acknowledges_without_a_broadcast(void **unused)
+static void a_named_return_acknowledges_without_a_broadcast(void **)
 {
-    (void)unused;
     struct world *world = chat_open("return blocked", SELECT, "");
     plain_say(world, "set talker resend=yes");
     send_messages(world, 5);
@@ -375,9 +358,8 @@ static void a_named_return_acknowledges_without_a_broadcast(void **unused)
     close_chat(world);
 }
 
-static void a_message_without_a_row_cannot_be_deduplicated(void **unused)
+static void a_message_without_a_row_cannot_be_deduplicated(void **)
 {
-    (void)unused;
     struct world *world = chat_open("sleep 1500ms", SELECT, "catch_up=gap");
     plain_say(world, "set talker resend=yes");
     send_messages(world, 1);
@@ -392,9 +374,8 @@ static void a_message_without_a_row_cannot_be_deduplicated(void **unused)
 
 /* --- Settings and metrics --------------------------------------------------------------------- */
 
-static void wrong_targets_are_errors(void **unused)
+static void wrong_targets_are_errors(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"set a history=hub", "requires a table"},
         {"set a history=nowhere", "nowhere"},
@@ -430,9 +411,8 @@ static int64_t exported_value(struct world *world, const char *name)
     return -1;
 }
 
-static void the_exported_counter_keeps_first_misses(void **unused)
+static void the_exported_counter_keeps_first_misses(void **)
 {
-    (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "add monitor prom on db-1");
     send_while_phone_offline(world, 7);
@@ -463,9 +443,8 @@ static uint64_t growth_bytes(const char *connections)
     return after - before;
 }
 
-static void a_delivery_takes_less_than_a_byte(void **unused)
+static void a_delivery_takes_less_than_a_byte(void **)
 {
-    (void)unused;
     assert_true(growth_bytes("101") < growth_bytes("1") + 100 * 2000);
 }
 

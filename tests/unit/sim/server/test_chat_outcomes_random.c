@@ -121,11 +121,10 @@ static void check_recovery(struct world *world)
     same(world, "users.dark", dark_ns);
 }
 
-static void the_metrics_agree_with_what_users_were_shown(void **unused)
+static void the_metrics_agree_with_what_users_were_shown(void **)
 {
     static struct observer observer;
     uint64_t late = 0;
-    (void)unused;
 
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();

@@ -52,7 +52,7 @@ static int64_t read_metric(struct world *world, const char *name)
     return number;
 }
 
-static void a_failed_dependency_gives_500_and_an_exception(void **state)
+static void a_failed_dependency_gives_500_and_an_exception(void **)
 {
     static const struct {
         const char *client, *fault, *exception, *health;
@@ -66,7 +66,6 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
         {"pool", "set redis maxmemory=100kb", "JedisDataException: OOM", "200"},
         {"pool", "kill redis", "JedisConnectionException: Failed to connect to data:6379", "503"},
         {"lettuce", "kill db", "HikariPool-1 - Connection is not available", "503"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char settings[120];
         text_printf(
@@ -92,7 +91,7 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
     }
 }
 
-static void each_client_throws_its_own_exception(void **state)
+static void each_client_throws_its_own_exception(void **)
 {
     static const char *const rows[][3] = {
         {"calls=redis retryAttempts=1", "kill redis",
@@ -106,7 +105,6 @@ static void each_client_throws_its_own_exception(void **state)
          "calls=api\nkill redis",
          "HttpServerErrorException$InternalServerError: 500 Internal Server Error on GET request "
          "for \"http://data:81/\""}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char settings[120];
         text_printf(&TEXT(settings), "stack=tomcat %s", rows[i][0]);
@@ -120,7 +118,7 @@ static void each_client_throws_its_own_exception(void **state)
 }
 
 /* The messages were recorded from Spring 6.2 and Reactor Netty 1.2. */
-static void an_http_client_says_how_its_call_failed(void **state)
+static void an_http_client_says_how_its_call_failed(void **)
 {
     static const char *const rows[][4] = {
         {"tomcat", "kill api", "", "request for \"http://data:81/\": Connection refused"},
@@ -136,7 +134,6 @@ static void an_http_client_says_how_its_call_failed(void **state)
         {"webflux", "set api calls=redis redis_client=pool\nkill redis", "",
          "WebClientResponseException$InternalServerError: 500 Internal Server Error from GET "
          "http://data:81/"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char settings[120];
         text_printf(&TEXT(settings), "stack=%s calls_timeout=1s", rows[i][0]);
@@ -152,9 +149,8 @@ static void an_http_client_says_how_its_call_failed(void **state)
     }
 }
 
-static void webflux_puts_the_path_before_the_status(void **state)
+static void webflux_puts_the_path_before_the_status(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=webflux calls=redis");
     plain_say(world, "kill redis");
     assert_has(world, "tell box curl localhost:8080",
@@ -162,7 +158,7 @@ static void webflux_puts_the_path_before_the_status(void **state)
     plain_close(world);
 }
 
-static void mariadb_has_its_own_wording(void **state)
+static void mariadb_has_its_own_wording(void **)
 {
     static const struct {
         enum pool_failure_kind kind;
@@ -173,7 +169,6 @@ static void mariadb_has_its_own_wording(void **state)
         {POOL_FAILURE_UNKNOWN_DATABASE, "shop", "(conn=7) Unknown database 'shop'"},
         {POOL_FAILURE_UNKNOWN_HOST, "db-9", "Socket fail to connect to db-9. db-9\n"},
         {POOL_FAILURE_REFUSED, "db", "Socket fail to connect to data. Connection refused"}};
-    (void)state;
     struct world *world = open_app("");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char message[256];
@@ -188,9 +183,8 @@ static void mariadb_has_its_own_wording(void **state)
     plain_close(world);
 }
 
-static void only_a_custom_stack_responds_like_a_gateway(void **state)
+static void only_a_custom_stack_responds_like_a_gateway(void **)
 {
-    (void)state;
     struct world *world = open_app("calls=redis");
     plain_say(world, "kill redis");
     assert_has(world, STATUS "localhost:8080", "502");
@@ -199,9 +193,8 @@ static void only_a_custom_stack_responds_like_a_gateway(void **state)
     plain_close(world);
 }
 
-static void a_logged_in_user_fails_while_redis_refuses_writes(void **state)
+static void a_logged_in_user_fails_while_redis_refuses_writes(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=tomcat sessions=redis redis_client=lettuce");
     plain_say(world, "add client people on phones to=app op=http rate=10/s timeout=10s people=3");
     run_more_ms(world, 3000);
@@ -222,9 +215,8 @@ static void a_logged_in_user_fails_while_redis_refuses_writes(void **state)
     plain_close(world);
 }
 
-static void a_full_disk_fails_only_the_health_check(void **state)
+static void a_full_disk_fails_only_the_health_check(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=tomcat");
     plain_say(world, "add balancer checker on phones to=app httpchk=/actuator/health inter=1s");
     plain_say(world, "fill-disk box");
@@ -236,9 +228,8 @@ static void a_full_disk_fails_only_the_health_check(void **state)
     plain_close(world);
 }
 
-static void a_stalled_chat_shows_what_it_waits_for(void **state)
+static void a_stalled_chat_shows_what_it_waits_for(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=stomp route=send inbound_threads=4 scheduled=archive "
                                    "fixedDelay=5s stats_period=1min");
     plain_say(world, "add client talk on phones to=app op=ws people=10 room=5 send=0.1/s");
@@ -269,9 +260,8 @@ static void a_stalled_chat_shows_what_it_waits_for(void **state)
     plain_close(world);
 }
 
-static void rare_lines_outlast_a_flood_of_errors(void **state)
+static void rare_lines_outlast_a_flood_of_errors(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=tomcat shutdown=graceful");
     const uint32_t app = component_find(world, "app");
     for (unsigned i = 0; i < 3 * COMPONENT_LOG_LINES; i++) {
@@ -290,9 +280,8 @@ static void rare_lines_outlast_a_flood_of_errors(void **state)
     plain_close(world);
 }
 
-static void tomcat_logs_refused_connections(void **state)
+static void tomcat_logs_refused_connections(void **)
 {
-    (void)state;
     struct world *world = open_app("stack=stomp nofile=16");
     assert_has(world, STATUS "localhost:8080/ws", "400");
     assert_has(world, LOG, "\"Handshake failed due to invalid Upgrade header: null\"");
@@ -304,9 +293,8 @@ static void tomcat_logs_refused_connections(void **state)
     plain_close(world);
 }
 
-static void a_log_step_needs_a_logger_and_plain_words(void **state)
+static void a_log_step_needs_a_logger_and_plain_words(void **)
 {
-    (void)state;
     struct world *world = plain_open();
     assert_non_null(plain_try(world, "route a \"log\"").id);
     assert_non_null(plain_try(world, "route a \"log demo.Job\"").id);

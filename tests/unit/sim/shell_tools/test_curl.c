@@ -110,10 +110,9 @@ static struct result request_as_user(struct world *world, const char *target)
 static unsigned system_count = 196;
 
 /* Each round of systems has every pair of a dependency and a fault. */
-static void curl_gets_what_a_user_gets(void **state)
+static void curl_gets_what_a_user_gets(void **)
 {
     unsigned outcomes[3] = {0}, mismatches = 0;
-    (void)state;
     for (unsigned seed = 0; seed < system_count; seed++) {
         struct dice dice = {seed + 1};
         const size_t dependency = seed % COUNT(dependencies);
@@ -163,10 +162,9 @@ static void assert_prints(struct world *world, const char *arguments, const char
 #define STATUS_AND_TIME "-s -o /dev/null -w %{http_code}:%{time_total} "
 
 /* Real Spring Boot returned 500 after 60.06 s, and 503 after 60.09 s. */
-static void curl_waits_for_lettuce(void **state)
+static void curl_waits_for_lettuce(void **)
 {
     struct world *world = plain_open();
-    (void)state;
     run_lines(world, "machine phones\nmachine box\nadd store redis on box\n"
                      "add server web on box stack=tomcat calls=redis redis_client=lettuce\n"
                      "add client users on phones to=web op=http rate=1/s timeout=2min");
@@ -183,10 +181,9 @@ static void curl_waits_for_lettuce(void **state)
     plain_close(world);
 }
 
-static void curl_needs_the_lock_but_changes_no_data(void **state)
+static void curl_needs_the_lock_but_changes_no_data(void **)
 {
     struct world *world = plain_open();
-    (void)state;
     run_lines(world, "machine phones\nmachine box\nadd store redis on box\n"
                      "route hog \"lock coupon in redis lease=10min; sleep 5min\"\n"
                      "route issue \"lock coupon in redis lease=3s wait=500ms; unlock coupon\"\n"
@@ -204,10 +201,9 @@ static void curl_needs_the_lock_but_changes_no_data(void **state)
     plain_close(world);
 }
 
-static void the_health_check_reaches_the_database_of_a_route(void **state)
+static void the_health_check_reaches_the_database_of_a_route(void **)
 {
     struct world *world = plain_open();
-    (void)state;
     run_lines(world, "machine phones\nmachine box\nadd mysql db on box\nadd table t on db rows=1\n"
                      "route read \"select t 1\"\nadd server shop on box stack=tomcat route=read\n"
                      "add balancer lb on phones to=shop httpchk=/actuator/health inter=1s");
@@ -222,10 +218,9 @@ static void the_health_check_reaches_the_database_of_a_route(void **state)
     plain_close(world);
 }
 
-static void repeated_commands_visit_every_backend(void **state)
+static void repeated_commands_visit_every_backend(void **)
 {
     struct world *world = plain_open();
-    (void)state;
     run_lines(world, "machine phones\nmachine box\nadd server good on box port=8080\n"
                      "add server bad on box port=8081\nfail-answers bad 100% status=500\n"
                      "add balancer lb on box to=good,bad check=no");
@@ -235,7 +230,7 @@ static void repeated_commands_visit_every_backend(void **state)
     plain_close(world);
 }
 
-static void curl_speaks_tls_and_reaches_other_programs(void **state)
+static void curl_speaks_tls_and_reaches_other_programs(void **)
 {
     static const char *const rows[][2] = {
         {"https://new", "200 OK"},      {"https://old", "200 OK"},
@@ -245,7 +240,6 @@ static void curl_speaks_tls_and_reaches_other_programs(void **state)
         {"mq:5672", "curl: (52)"},      {"log:9092", "curl: (52)"},
         {"10.0.9.9", "curl: (7)"}};
     struct world *world = plain_open();
-    (void)state;
     run_lines(world, "machine phones\nmachine a\nmachine b\nmachine c\nmachine d\n"
                      "add server new on a tls=1.3\nadd server old on b tls=1.2\n"
                      "add server plain on c\nadd balancer lb on d to=plain\nadd mysql db on a\n"

@@ -39,10 +39,9 @@ static void close_checked(struct world *world)
     plain_close(world);
 }
 
-static void restored_writes_are_not_lost(void **unused)
+static void restored_writes_are_not_lost(void **)
 {
     static const char *const faults[] = {"destroy a", "set orders to=spare; remove live"};
-    (void)unused;
     for (size_t i = 0; i < 2; i++) {
         struct world *world = open_two_hosts();
         play(world, "tell a scp /var/lib/redis/dump.rdb app:monday; tell spare SET k:1 own");
@@ -55,9 +54,8 @@ static void restored_writes_are_not_lost(void **unused)
     }
 }
 
-static void a_download_forks_and_loads_as_a_single_aof(void **unused)
+static void a_download_forks_and_loads_as_a_single_aof(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     play(world, "stop spare; set spare appendonly=yes; tell b redis-cli -h a --rdb "
                 "/var/lib/redis/appendonly.aof; start spare");
@@ -70,9 +68,8 @@ static void a_download_forks_and_loads_as_a_single_aof(void **unused)
     close_checked(world);
 }
 
-static void owners_and_modes_decide_what_redis_can_open(void **unused)
+static void owners_and_modes_decide_what_redis_can_open(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     play(world, "kill spare; tell a scp /var/lib/redis/dump.rdb b:/var/lib/redis; start spare");
     assert_output_has(world, "tell b ls -l", "-rw-r----- 1 root root ");
@@ -87,9 +84,8 @@ static void owners_and_modes_decide_what_redis_can_open(void **unused)
     close_checked(world);
 }
 
-static void a_removed_aof_is_lost_unless_it_is_rewritten(void **unused)
+static void a_removed_aof_is_lost_unless_it_is_rewritten(void **)
 {
-    (void)unused;
     for (int rewrites = 0; rewrites < 2; rewrites++) {
         struct world *world = open_two_hosts();
         play(world, "set live appendonly=yes; tell a rm -r /var/lib/redis/appendonlydir; set "
@@ -102,9 +98,8 @@ static void a_removed_aof_is_lost_unless_it_is_rewritten(void **unused)
     }
 }
 
-static void the_first_rewrite_must_finish(void **unused)
+static void the_first_rewrite_must_finish(void **)
 {
-    (void)unused;
     for (int is_scheduled = 0; is_scheduled < 2; is_scheduled++) {
         struct world *world = open_two_hosts();
         play(world, "set live rdb-key-save-delay=50000");
@@ -126,9 +121,8 @@ static void the_first_rewrite_must_finish(void **unused)
     }
 }
 
-static void toggling_the_aof_as_a_rewrite_begins_keeps_the_keys(void **unused)
+static void toggling_the_aof_as_a_rewrite_begins_keeps_the_keys(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     play(world, "set live appendonly=yes");
     plain_say(world, "tell live BGREWRITEAOF");
@@ -138,9 +132,8 @@ static void toggling_the_aof_as_a_rewrite_begins_keeps_the_keys(void **unused)
     close_checked(world);
 }
 
-static void an_aof_with_two_writers_loads(void **unused)
+static void an_aof_with_two_writers_loads(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     play(world, "set live appendonly=yes; set spare appendonly=yes; kill spare;"
                 "tell b scp -r /var/lib/redis/appendonlydir a:/var/lib/redis; set orders count=120;"
@@ -149,9 +142,8 @@ static void an_aof_with_two_writers_loads(void **unused)
     close_checked(world);
 }
 
-static void copies_need_space_and_writeback(void **unused)
+static void copies_need_space_and_writeback(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     play(world, "tell a scp /var/lib/redis/dump.rdb b:; power-cut b; power-on b; fill-disk a");
     assert_output_has(world, "tell b ls -l dump.rdb", "root root 0 ");
@@ -160,7 +152,7 @@ static void copies_need_space_and_writeback(void **unused)
     close_checked(world);
 }
 
-static void errors_match_the_real_tools(void **unused)
+static void errors_match_the_real_tools(void **)
 {
     static const char *const rows[][2] = {
         {"cp x y", "cp: cannot stat 'x': No such file or directory"},
@@ -174,7 +166,6 @@ static void errors_match_the_real_tools(void **unused)
         {"mkdir /tmp", "mkdir: cannot create directory '/tmp': File exists"},
         {"chown redis:x dump.rdb", "chown: invalid group: 'redis:x'"},
         {"scp b:/x .", "scp: /x: No such file or directory"}};
-    (void)unused;
     struct world *world = open_two_hosts();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
@@ -184,9 +175,8 @@ static void errors_match_the_real_tools(void **unused)
     close_checked(world);
 }
 
-static void a_refused_command_changes_nothing(void **unused)
+static void a_refused_command_changes_nothing(void **)
 {
-    (void)unused;
     struct world *world = open_two_hosts();
     assert_ptr_equal(plain_try(world, "tell a rm -r /var/lib/redis/dump.rdb /etc/redis").id,
                      ERROR_PATH_CONFIG);
@@ -205,7 +195,7 @@ static const char *pick_word(uint32_t *seed, const char *const words[], size_t c
 }
 #define PICK(words) pick_word(&seed, words, sizeof(words) / sizeof *(words))
 
-static void random_file_commands_keep_the_ledger_consistent(void **unused)
+static void random_file_commands_keep_the_ledger_consistent(void **)
 {
     static const char *const commands[] = {"tell {0} cp -a {2} {3}",
                                            "tell {0} mv {2} {3}",
@@ -232,7 +222,6 @@ static void random_file_commands_keep_the_ledger_consistent(void **unused)
                                         "/var/lib/redis/appendonlydir/appendonly.aof.manifest",
                                         "/var/lib/redis/appendonlydir/appendonly.aof.1.base.rdb",
                                         "/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof"};
-    (void)unused;
     for (uint32_t run = 1; run <= 20; run++) {
         uint32_t seed = run;
         struct world *world = open_two_hosts();

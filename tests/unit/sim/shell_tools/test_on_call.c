@@ -19,9 +19,8 @@ static struct world *open_redis_and_app(void)
     return world;
 }
 
-static void seconds_without_responses_count_as_downtime(void **unused)
+static void seconds_without_responses_count_as_downtime(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add client users on app-1 to=cache rate=100/s arrival=constant");
     plain_say(world, "add client few on app-1 to=spare rate=0.5/s arrival=constant");
@@ -40,9 +39,8 @@ static void seconds_without_responses_count_as_downtime(void **unused)
     plain_close(world);
 }
 
-static void a_waiting_closed_loop_client_accumulates_downtime(void **unused)
+static void a_waiting_closed_loop_client_accumulates_downtime(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add client patient on app-1 to=cache rate=max think=700ms timeout=1min");
     plain_run_ms(world, 20000);
@@ -59,9 +57,8 @@ static void a_waiting_closed_loop_client_accumulates_downtime(void **unused)
     plain_close(world);
 }
 
-static void missing_persistent_connections_count_as_downtime(void **unused)
+static void missing_persistent_connections_count_as_downtime(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add server chat on redis-1 websocket=yes");
     plain_say(world, "add client phones on app-1 to=chat op=ws connections=40 retry=unlimited");
@@ -79,9 +76,8 @@ static void missing_persistent_connections_count_as_downtime(void **unused)
 
 /* --- Redirecting a client --------------------------------------------------------------------- */
 
-static void writes_that_remain_on_the_first_server_are_not_lost(void **unused)
+static void writes_that_remain_on_the_first_server_are_not_lost(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add client jobs on app-1 to=cache rate=100/s keepalive=no");
     plain_say(world, "tell spare REPLICAOF redis-1 6379");
@@ -100,9 +96,8 @@ static void writes_that_remain_on_the_first_server_are_not_lost(void **unused)
 
 /* --- What balancers and histograms count ------------------------------------------------------ */
 
-static void users_see_the_servers_errors_and_the_balancers(void **unused)
+static void users_see_the_servers_errors_and_the_balancers(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add server api on redis-1 calls=cache external=30ms");
     plain_say(world, "add balancer lb on redis-2 to=api httpchk=/");
@@ -139,9 +134,8 @@ static unsigned count_log_lines(struct world *world, const char *name, const cha
     return count;
 }
 
-static void apps_log_the_real_error_once(void **unused)
+static void apps_log_the_real_error_once(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add client users on app-1 to=cache rate=500/s");
     plain_run_ms(world, 1000);
@@ -158,9 +152,8 @@ static void apps_log_the_real_error_once(void **unused)
     plain_close(world);
 }
 
-static void the_kernel_logs_the_process_that_it_killed(void **unused)
+static void the_kernel_logs_the_process_that_it_killed(void **)
 {
-    (void)unused;
     struct world *world = plain_open();
     plain_say(world, "machine small ram=64MiB cores=1");
     plain_say(world, "machine app-1");
@@ -177,9 +170,8 @@ static void the_kernel_logs_the_process_that_it_killed(void **unused)
     plain_close(world);
 }
 
-static void ls_shows_size_and_age_of_each_file(void **unused)
+static void ls_shows_size_and_age_of_each_file(void **)
 {
-    (void)unused;
     struct world *world = plain_open();
     plain_say(world, "machine redis-1");
     assert_output_has(world, "tell redis-1 ls -l", "total 0");
@@ -194,9 +186,8 @@ static void ls_shows_size_and_age_of_each_file(void **unused)
     plain_close(world);
 }
 
-static void a_balancer_queues_requests_above_maxconn(void **unused)
+static void a_balancer_queues_requests_above_maxconn(void **)
 {
-    (void)unused;
     struct world *world = open_redis_and_app();
     plain_say(world, "add server api on redis-1 external=100ms");
     plain_say(world, "add balancer lb on redis-2 to=api httpchk=/ timeout_queue=1s");

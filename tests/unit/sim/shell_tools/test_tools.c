@@ -87,7 +87,7 @@ static void assert_output_has(struct world *world, const char *line, const char 
         fail_msg("%s: no `%s` in\n%s", line, expected, output);
 }
 
-static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
+static void the_tools_print_the_same_text_as_the_real_ones(void **)
 {
     static const char *const rows[][2] = {{"ping", "ping -c 3 host-2"},
                                           {"ping-address", "ping -c3 10.0.0.2"},
@@ -119,7 +119,6 @@ static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
                                           {"iostat", "iostat"},
                                           {"iostat-x", "iostat -x 1"}};
     struct world *world = open_test_hosts();
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
         snprintf(line, sizeof line, "tell host-1 %s", rows[i][1]);
@@ -137,10 +136,9 @@ static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
     plain_close(world);
 }
 
-static void curl_follows_a_request(void **unused)
+static void curl_follows_a_request(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     assert_output_has(world, "tell host-1 curl -I lb", "HTTP/1.1 200 OK");
     plain_say(world, "pause cache");
     assert_output_has(world,
@@ -167,10 +165,9 @@ static void curl_follows_a_request(void **unused)
     plain_close(world);
 }
 
-static void a_full_accept_queue_drops_new_connections(void **unused)
+static void a_full_accept_queue_drops_new_connections(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     plain_say(world, "add server small on far acceptCount=2");
     run_more_ms(world, 20000);
     plain_say(world, "pause small");
@@ -182,10 +179,9 @@ static void a_full_accept_queue_drops_new_connections(void **unused)
     plain_close(world);
 }
 
-static void ping_measures_the_link_without_changing_the_world(void **unused)
+static void ping_measures_the_link_without_changing_the_world(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     assert_output_has(world, "tell host-1 ping cache", "time=2.00 ms");
     assert_output_has(world, "tell host-4 ping host-2", " 0% packet loss");
     plain_say(world, "power-cut far");
@@ -205,10 +201,9 @@ static void ping_measures_the_link_without_changing_the_world(void **unused)
     plain_close(world);
 }
 
-static void systemctl_reports_how_a_process_ended(void **unused)
+static void systemctl_reports_how_a_process_ended(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     assert_output_has(world, "tell host-2 systemctl status still",
                       "Active: active (running) since Thu ");
     assert_output_has(world, "tell host-2 systemctl status api",
@@ -232,10 +227,9 @@ static void systemctl_reports_how_a_process_ended(void **unused)
     plain_close(world);
 }
 
-static void backoffs_are_logged_as_go_durations(void **unused)
+static void backoffs_are_logged_as_go_durations(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     plain_say(world, "add server pod on host-1 restart_by=kubernetes");
     plain_say(world, "add server box on host-1 restart=always restart_by=docker");
     plain_say(world, "crash-after pod 1s");
@@ -250,10 +244,9 @@ static void backoffs_are_logged_as_go_durations(void **unused)
     plain_close(world);
 }
 
-static void iostat_counts_the_last_second(void **unused)
+static void iostat_counts_the_last_second(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     plain_say(world, "add client users on host-1 to=cache rate=100/s value=10KB arrival=constant");
     run_more_ms(world, 10500);
     char *cursor = strstr(plain_answer(world, "tell host-2 iostat -d 1"), "vda") + 3;
@@ -282,10 +275,9 @@ static void assert_output_order(struct world *world, const char *line, const cha
         fail_msg("%s: no `%s` before `%s` in\n%s", line, first, second, output);
 }
 
-static void a_machine_has_its_own_processes_and_a_boot(void **unused)
+static void a_machine_has_its_own_processes_and_a_boot(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     assert_output_order(world, "tell host-2 ps aux", "/sbin/init\n", "redis-server *:6379\n");
     assert_output_order(world, "tell host-2 ps -ef", " -bash\n", " ps -ef");
     assert_output_order(world, "tell host-2 ps aux --sort=-%mem", "haproxy", "[kthreadd]");
@@ -316,10 +308,9 @@ static void a_machine_has_its_own_processes_and_a_boot(void **unused)
     plain_close(world);
 }
 
-static void log_lines_have_the_prefixes_of_their_programs(void **unused)
+static void log_lines_have_the_prefixes_of_their_programs(void **)
 {
     struct world *world = open_test_hosts();
-    (void)unused;
     plain_say(world, "tell cache BGSAVE");
     run_more_ms(world, 1000);
     plain_say(world, "kill api");
@@ -344,12 +335,11 @@ static void log_lines_have_the_prefixes_of_their_programs(void **unused)
 }
 
 /* The counts of the first part are those of redis-server 7.0.15 after the same commands. */
-static void info_counts_commands_and_errors(void **unused)
+static void info_counts_commands_and_errors(void **)
 {
     static const char *const commands[] = {
         "SET a b", "GET a", "GET", "INCR a", "LPUSH a 1", "NOPE", "CONFIG GET port", "CONFIG NOPE"};
     struct world *world = open_test_hosts();
-    (void)unused;
     plain_say(world, "kill api");
     run_more_ms(world, 100);
     plain_say(world, "tell cache CONFIG RESETSTAT");

@@ -275,9 +275,8 @@ static void script_check(const struct script *script, const char *configuration,
     plain_close(world);
 }
 
-static void measured_interleavings_give_the_same_results(void **unused)
+static void measured_interleavings_give_the_same_results(void **)
 {
-    (void)unused;
     FILE *file = fopen(OUTAGE_SOURCE_DIR "/tests/truth/races/steps.txt", "r");
     struct script script = {0};
     char line[LINE_BYTES], *save_pointer;
@@ -314,9 +313,8 @@ static void measured_interleavings_give_the_same_results(void **unused)
 #define ASSERT_STEP(session, step, expected)                                                       \
     assert_string_equal(ask(&sessions[session], step), expected)
 
-static void a_dead_waiter_leaves_no_lock(void **unused)
+static void a_dead_waiter_leaves_no_lock(void **)
 {
-    (void)unused;
     open_database("mysql", "");
     plain_say(world, "add table t on db");
     ASSERT_STEP(0, "begin", "ok");
@@ -331,9 +329,8 @@ static void a_dead_waiter_leaves_no_lock(void **unused)
     plain_close(world);
 }
 
-static void only_the_failed_statement_is_rolled_back(void **unused)
+static void only_the_failed_statement_is_rolled_back(void **)
 {
-    (void)unused;
     open_database("mariadb", "innodb_lock_wait_timeout=1");
     plain_say(world, "add table t on db rows=2 value=5");
     ASSERT_STEP(0, "begin", "ok");
@@ -349,9 +346,8 @@ static void only_the_failed_statement_is_rolled_back(void **unused)
     plain_close(world);
 }
 
-static void foreign_keys_protect_both_sides(void **unused)
+static void foreign_keys_protect_both_sides(void **)
 {
-    (void)unused;
     for (unsigned is_postgres = 0; is_postgres < 2; is_postgres++) {
         open_database(is_postgres ? "postgres" : "mysql", "");
         plain_say(world, "add table t on db rows=3");
@@ -466,9 +462,8 @@ static void run_random_steps(struct stream *rng, bool is_postgres)
     run_more_ms(world, 3300); /* Afterwards no statement can finish while the table is checked. */
 }
 
-static void random_interleavings_match_the_log(void **unused)
+static void random_interleavings_match_the_log(void **)
 {
-    (void)unused;
     static struct copy copy;
     for (unsigned seed = 0; seed < 12; seed++) {
         const bool is_postgres = seed % 2;

@@ -47,10 +47,9 @@ static void assert_sql_output_has(struct world *world, const char *sql, const ch
         fail_msg("%s\n%s\nlacks: %s", sql, output, expected);
 }
 
-static void psql_shows_who_waits_for_whom(void **state)
+static void psql_shows_who_waits_for_whom(void **)
 {
     struct world *world = open_with_lock_queue("postgres");
-    (void)state;
     assert_string_equal(told(world, "select state, COUNT(*) from pg_stat_activity group by 1 "
                                     "order by count desc;"),
                         "        state        | count\n"
@@ -88,10 +87,9 @@ static void psql_shows_who_waits_for_whom(void **state)
     plain_close(world);
 }
 
-static void mysql_shows_who_waits(void **state)
+static void mysql_shows_who_waits(void **)
 {
     struct world *world = open_with_lock_queue("mysql");
-    (void)state;
     assert_string_equal(told(world, "SELECT id, time, state FROM information_schema.PROCESSLIST "
                                     "WHERE user = 'ROOT' AND id < 6"),
                         "+----+------+---------------------------------+\n"
@@ -114,10 +112,9 @@ static void mysql_shows_who_waits(void **state)
 }
 
 /* InnoDB also counts the lock on the end of the index. */
-static void a_scan_reports_every_row_that_it_locks(void **state)
+static void a_scan_reports_every_row_that_it_locks(void **)
 {
     struct world *world = open_with("mysql", "");
-    (void)state;
     plain_say(world, "add table orders on db rows=700 index=no");
     plain_say(world, "route pay \"begin; select orders 5 for update; sleep 5s; commit\"");
     plain_say(world, "add server web on n");
@@ -128,7 +125,7 @@ static void a_scan_reports_every_row_that_it_locks(void **state)
     plain_close(world);
 }
 
-static void either_the_report_or_the_alter_can_be_ended(void **state)
+static void either_the_report_or_the_alter_can_be_ended(void **)
 {
     static const struct {
         const char *kind, *sql;
@@ -144,7 +141,6 @@ static void either_the_report_or_the_alter_can_be_ended(void **state)
          1, 3},
         {"mysql", "KILL QUERY 5", 0, 4},
         {"mariadb", "kill 4;", 1, 3}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct world *world = open_with_lock_queue(cases[i].kind);
         /* Session 4 is idle, so this has no effect. */
@@ -161,10 +157,9 @@ static void either_the_report_or_the_alter_can_be_ended(void **state)
     }
 }
 
-static void settings_change_when_the_real_ones_do(void **state)
+static void settings_change_when_the_real_ones_do(void **)
 {
     struct world *world = open_with("postgres", "");
-    (void)state;
     assert_sql_output_has(
         world, "ALTER SYSTEM SET lock_timeout = '120s'; ALTER SYSTEM SET max_connections TO 7",
         "ALTER SYSTEM\nALTER SYSTEM");
@@ -193,7 +188,7 @@ static void settings_change_when_the_real_ones_do(void **state)
     plain_close(world);
 }
 
-static void errors_are_the_real_ones(void **state)
+static void errors_are_the_real_ones(void **)
 {
     static const char *const cases[][3] = {
         {"SELEC 1", "ERROR:  syntax error at or near \"SELEC\"\nLINE 1: SELEC 1\n        ^",
@@ -213,7 +208,6 @@ static void errors_are_the_real_ones(void **state)
          "ERROR 1305"},
         {"SELECT pid, count(*) FROM pg_stat_activity", "must appear in the GROUP BY",
          "ERROR 1146"}};
-    (void)state;
     for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
         struct world *world = open_with(is_mysql ? "mysql" : "postgres", "");
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
@@ -229,7 +223,7 @@ static void errors_are_the_real_ones(void **state)
 }
 
 /* MySQL 8.4.2 ran each statement of the first list, and answered the second with error 1064. */
-static void only_invalid_sql_is_a_syntax_error(void **state)
+static void only_invalid_sql_is_a_syntax_error(void **)
 {
     static const char *const valid[] = {"DESC messages",
                                         "DESC messages id",
@@ -292,7 +286,6 @@ static void only_invalid_sql_is_a_syntax_error(void **state)
         "SELECT * FORM messages", "SELEC 1",           "KILL"};
     struct world *world = open_with("mysql", "");
     char line[200];
-    (void)state;
     plain_say(world, "add table messages on db rows=3");
     plain_say(world, "add table users on db");
 
@@ -307,9 +300,8 @@ static void only_invalid_sql_is_a_syntax_error(void **state)
     plain_close(world);
 }
 
-static void the_console_is_refused_like_any_other_client(void **state)
+static void the_console_is_refused_like_any_other_client(void **)
 {
-    (void)state;
     for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
         struct world *world = open_with(is_mysql ? "mysql" : "postgres", "max_connections=5");
         for (int i = 0; i < 5 + is_mysql; i++) {
@@ -333,10 +325,9 @@ static void the_console_is_refused_like_any_other_client(void **state)
     }
 }
 
-static void tables_are_counted_altered_and_dropped(void **state)
+static void tables_are_counted_altered_and_dropped(void **)
 {
     struct world *world = open_with("mysql", "");
-    (void)state;
     plain_say(world, "add client shop on n to=db op=insert table=orders rate=100/s count=42");
     run_more_ms(world, 2000);
     assert_sql_output_has(world, "SELECT count(*) FROM orders", " 42 |");
@@ -358,10 +349,9 @@ static void tables_are_counted_altered_and_dropped(void **state)
     plain_close(world);
 }
 
-static void slots_and_standbys_are_listed(void **state)
+static void slots_and_standbys_are_listed(void **)
 {
     struct world *world = open_with("postgres", "");
-    (void)state;
     plain_say(world, "add postgres copy on n replicaof=db");
     assert_sql_output_has(world, "SELECT pg_create_physical_replication_slot('old')", " (old,)\n");
     assert_sql_output_has(world, "SELECT pg_create_physical_replication_slot('old')",
@@ -383,9 +373,8 @@ static void slots_and_standbys_are_listed(void **state)
     plain_close(world);
 }
 
-static void every_statement_in_the_help_works(void **state)
+static void every_statement_in_the_help_works(void **)
 {
-    (void)state;
     for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
         struct world *world = open_with(is_mysql ? "mysql" : "postgres", "");
         for (const char *cursor = is_mysql ? MYSQL_EXAMPLE_STATEMENTS : POSTGRES_EXAMPLE_STATEMENTS;
@@ -456,14 +445,13 @@ static const char *const sql_tokens[] = {"SELECT",
                                          "--"};
 
 /* Shuffles the words of valid statements, and then tries very long and deeply nested ones. */
-static void malformed_statements_get_a_result_or_an_error(void **state)
+static void malformed_statements_get_a_result_or_an_error(void **)
 {
     static const char *const prefixes[] = {"", "SELECT", "SELECT * FROM pg_stat_activity WHERE",
                                            "SELECT id FROM processlist", "ALTER SYSTEM SET"};
     static const char *const repeated[] = {"(", "1+", "1,", "가", "-", "(1)IN(", ";", "'"};
     struct dice rng = {33};
     char line[COMMAND_BYTES - 40];
-    (void)state;
     for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
         struct world *world = open_with_lock_queue(is_mysql ? "mariadb" : "postgres");
         for (unsigned n = 0; n < 8000; n++) {
@@ -489,7 +477,7 @@ static void malformed_statements_get_a_result_or_an_error(void **state)
     }
 }
 
-static void refused_statements_work_with_a_note(void **state)
+static void refused_statements_work_with_a_note(void **)
 {
     static const char *const cases[][3] = {
         {"SHOW MASTER STATUS", "ERROR 1064 (42000) here; use SHOW BINARY LOG STATUS", NULL},
@@ -501,7 +489,6 @@ static void refused_statements_work_with_a_note(void **state)
         {"SET GLOBAL innodb_redo_log_capacity = 50000000", NULL, "use innodb_log_file_size"},
         {"SET GLOBAL innodb_log_writer_threads = ON", NULL, "ERROR 1193"},
         {"SET GLOBAL read_only = ON", NULL, NULL}};
-    (void)state;
     for (unsigned mariadb = 0; mariadb < 2; mariadb++) {
         struct world *world = open_with(mariadb ? "mariadb" : "mysql", "");
         assert_sql_output_has(world, "SELECT @@innodb_log_file_size",
@@ -515,10 +502,9 @@ static void refused_statements_work_with_a_note(void **state)
     }
 }
 
-static void super_read_only_and_read_only_follow_each_other(void **state)
+static void super_read_only_and_read_only_follow_each_other(void **)
 {
     struct world *world = open_with("mysql", "super_read_only=on");
-    (void)state;
     assert_sql_output_has(world, "SHOW VARIABLES LIKE 'read_only'", "| ON");
     assert_sql_output_has(
         world, "DROP TABLE data",

@@ -172,14 +172,13 @@ static void finish_all_sessions(struct bench *bench)
     assert_int_equal(locks->timeouts, bench->outcome_counts[LOCK_TIMED_OUT]);
 }
 
-static void random_sessions_never_share_and_never_hang(void **state)
+static void random_sessions_never_share_and_never_hang(void **)
 {
     static const char *const lines[] = {
         "add postgres db on m", "add mysql db on m innodb_lock_wait_timeout=100000",
         "add postgres db on m lock_timeout=2s",
         "add mariadb db on m innodb_lock_wait_timeout=2 lock_wait_timeout=2"};
     struct bench bench;
-    (void)state;
     for (unsigned i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         open_bench(&bench, lines[i]);
         bench.timeout_ns = i < 2 ? 0 : 2 * SECOND_NS;
@@ -197,7 +196,7 @@ static void random_sessions_never_share_and_never_hang(void **state)
 }
 
 /* "db.deadlock": A holds row 1 and requests row 2, and later B holds row 2 and requests row 1. */
-static void deadlocks_have_the_measured_victims(void **state)
+static void deadlocks_have_the_measured_victims(void **)
 {
     enum { A = 1, B };
     static const struct {
@@ -210,7 +209,6 @@ static void deadlocks_have_the_measured_victims(void **state)
         {"add mysql db on m", 300, A, B, 0},      {"add mysql db on m", 300, B, A, 0},
         {"add mariadb db on m", 300, 0, B, 0},    {"add mariadb db on m", 300, B, A, 0}};
     struct bench bench;
-    (void)state;
     for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         open_bench(&bench, cases[i].line);
         for (uint32_t key = 0; key < KEYS && cases[i].heavy_session != 0; key++)
@@ -233,10 +231,9 @@ static void deadlocks_have_the_measured_victims(void **state)
 }
 
 /* A reader is queued between two ALTERs, and the first ALTER gives up. */
-static void mysql_lets_a_later_alter_go_first(void **state)
+static void mysql_lets_a_later_alter_go_first(void **)
 {
     struct bench bench;
-    (void)state;
     for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
         open_bench(&bench, is_mysql ? "add mysql db on m" : "add postgres db on m");
         assert_true(request_lock(&bench, 1, 0, 0, LOCK_READ));
@@ -251,11 +248,10 @@ static void mysql_lets_a_later_alter_go_first(void **state)
     }
 }
 
-static void the_lock_view_shows_holders_and_waiters(void **state)
+static void the_lock_view_shows_holders_and_waiters(void **)
 {
     struct world *world = plain_open();
     struct lock_queue_snapshot queue;
-    (void)state;
     plain_say(world, "machine m");
     plain_say(world, "add mysql db on m");
     plain_say(world, "add client users on m to=db op=select rate=100/s connections=40");
@@ -283,7 +279,7 @@ static void the_lock_view_shows_holders_and_waiters(void **state)
 
 /* Whatever happens to the process, every lock-holding command ends eventually and leaves no
  * lock. */
-static void lock_holding_commands_leave_no_locks_behind(void **state)
+static void lock_holding_commands_leave_no_locks_behind(void **)
 {
     static const char *const kinds[] = {"add postgres db on m", "add mysql db on m",
                                         "add mariadb db on m"};
@@ -306,7 +302,6 @@ static void lock_holding_commands_leave_no_locks_behind(void **state)
         "tell db KILL 3",
         "tell db SELECT pg_terminate_backend(pid) FROM pg_locks WHERE granted",
         "tell db SELECT pg_cancel_backend(pid) FROM pg_locks"};
-    (void)state;
     for (uint64_t seed = 0; seed < 30; seed++) {
         struct dice rng = {seed};
         struct bench bench;

@@ -25,9 +25,8 @@ static void open_with(const char *database)
     app = component_find(world, "app");
 }
 
-static int close_world(void **unused)
+static int close_world(void **)
 {
-    (void)unused;
     plain_check(world);
     plain_close(world);
     return 0;
@@ -100,9 +99,8 @@ static struct message ask(uint32_t socket, enum sql_type type, unsigned flags, u
 #define ASSERT_REPLY(socket, type, flags, key, expected)                                           \
     assert_string_equal(words(ask(socket, type, flags, key)), expected)
 
-static void one_connection_too_many_is_refused(void **unused)
+static void one_connection_too_many_is_refused(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1 max_connections=5");
     uint32_t first = session();
     session();
@@ -118,9 +116,8 @@ static void one_connection_too_many_is_refused(void **unused)
     assert_string_equal(login_error(), "1040 Too many connections");
 }
 
-static void postgres_reports_why_it_refuses_connections(void **unused)
+static void postgres_reports_why_it_refuses_connections(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1 recovery_speed=1KB/s");
     for (uint32_t socket = session(), i = 0; i < 10; i++)
         ASSERT_REPLY(socket, SQL_INSERT, 0, 0, "OK");
@@ -144,9 +141,8 @@ static void postgres_reports_why_it_refuses_connections(void **unused)
     same(world, "db.rejected_connections", 4);
 }
 
-static void an_error_aborts_the_whole_transaction_in_postgres(void **unused)
+static void an_error_aborts_the_whole_transaction_in_postgres(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1 lock_timeout=2000");
     uint32_t a = session(), b = session();
     ASSERT_REPLY(a, SQL_UPDATE, SQL_WITH_BEGIN, 1, "OK");
@@ -166,9 +162,8 @@ static void an_error_aborts_the_whole_transaction_in_postgres(void **unused)
     same(world, "db.idle_in_transaction", 0);
 }
 
-static void a_lock_wait_undoes_one_statement_in_innodb(void **unused)
+static void a_lock_wait_undoes_one_statement_in_innodb(void **)
 {
-    (void)unused;
     open_with("add mysql db on db-1 innodb_lock_wait_timeout=2");
     uint32_t a = session(), b = session();
     ASSERT_REPLY(a, SQL_UPDATE, SQL_WITH_BEGIN, 1, "OK");
@@ -184,9 +179,8 @@ static void a_lock_wait_undoes_one_statement_in_innodb(void **unused)
 
 /* Four statements that share two cores take twice as long, and a cancelled statement stops using
  * CPU. */
-static void statements_share_the_cores_until_they_time_out(void **unused)
+static void statements_share_the_cores_until_they_time_out(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1 statement_cost=600ms statement_timeout=1s");
     const uint32_t sockets[] = {session(), session(), session(), session()};
     ASSERT_REPLY(sockets[0], SQL_SELECT, 0, 1, "OK");
@@ -200,10 +194,9 @@ static void statements_share_the_cores_until_they_time_out(void **unused)
     assert_int_equal(component_at(world, component_find(world, "db"))->cpu_ns, cpu_ns);
 }
 
-static void a_statement_outlives_its_connection_but_not_a_cancel(void **unused)
+static void a_statement_outlives_its_connection_but_not_a_cancel(void **)
 {
     struct message ready;
-    (void)unused;
     open_with("add postgres db on db-1 idle_in_transaction_session_timeout=5s");
     uint32_t holder = session(), disconnected = session(), waiter = log_in(&ready);
     ASSERT_REPLY(holder, SQL_UPDATE, SQL_WITH_BEGIN, 1, "OK");
@@ -222,9 +215,8 @@ static void a_statement_outlives_its_connection_but_not_a_cancel(void **unused)
     same(world, "db.connections", 2);
 }
 
-static void a_session_keeps_its_settings_and_replies_in_order(void **unused)
+static void a_session_keeps_its_settings_and_replies_in_order(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1");
     plain_say(world, "set db-1 fsync=50ms");
     uint32_t a = session(), b = session();
@@ -241,9 +233,8 @@ static void a_session_keeps_its_settings_and_replies_in_order(void **unused)
     assert_string_equal(words(receive_message(a, 100)), "OK");
 }
 
-static void a_full_disk_and_a_missing_table_have_their_own_errors(void **unused)
+static void a_full_disk_and_a_missing_table_have_their_own_errors(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1");
     uint32_t a = session();
     plain_say(world, "fill-disk db-1");
@@ -255,9 +246,8 @@ static void a_full_disk_and_a_missing_table_have_their_own_errors(void **unused)
 }
 
 /* At 3 MB/s, a max_wal_size of 32 MB is reached many times. */
-static void checkpoints_bound_the_log(void **unused)
+static void checkpoints_bound_the_log(void **)
 {
-    (void)unused;
     open_with("add postgres db on db-1 max_wal_size=32");
     plain_say(world, "add client c on app-1 to=db op=update keys=9 value=100KB rate=30/s");
     int64_t max_bytes = 0;

@@ -148,9 +148,8 @@ static void account(struct world *world, uint64_t seed)
     same(world, "adds.unreachable", 0);
 }
 
-static void every_commit_is_accounted_for(void **unused)
+static void every_commit_is_accounted_for(void **)
 {
-    (void)unused;
     int64_t total_lost = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();

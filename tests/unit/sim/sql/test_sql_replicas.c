@@ -52,9 +52,8 @@ static bool is_committing(struct world *world)
     return plain_metric(world, "w.acked") > before;
 }
 
-static void a_new_standby_stays_down_until_it_has_a_base_copy(void **unused)
+static void a_new_standby_stays_down_until_it_has_a_base_copy(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("postgres db", "");
     run_command_and_wait(world, "cut a b", 3000);
     run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
@@ -70,9 +69,8 @@ static void a_new_standby_stays_down_until_it_has_a_base_copy(void **unused)
     plain_close(world);
 }
 
-static void commits_wait_for_first_or_any_synchronous_standby(void **unused)
+static void commits_wait_for_first_or_any_synchronous_standby(void **)
 {
-    (void)unused;
     struct world *world =
         open_database_world("postgres db", "synchronous_standby_names=\"FIRST 1 (x, y)\"");
     plain_say(world, "add postgres x on b replicaof=db");
@@ -95,9 +93,8 @@ static void commits_wait_for_first_or_any_synchronous_standby(void **unused)
     plain_close(world);
 }
 
-static void a_standby_follows_the_promoted_one(void **unused)
+static void a_standby_follows_the_promoted_one(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("mysql db", "");
     plain_say(world, "add mysql x on b replicaof=db");
     run_command_and_wait(world, "add mysql y on c replicaof=db", 1000);
@@ -113,9 +110,8 @@ static void a_standby_follows_the_promoted_one(void **unused)
     plain_close(world);
 }
 
-static void postgres_stops_only_once_its_standby_has_caught_up(void **unused)
+static void postgres_stops_only_once_its_standby_has_caught_up(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("postgres db", "");
     run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
     run_command_and_wait(world, "cut a b", 1000);
@@ -129,9 +125,8 @@ static void postgres_stops_only_once_its_standby_has_caught_up(void **unused)
     plain_close(world);
 }
 
-static void mariadb_without_a_binary_log_has_no_replica(void **unused)
+static void mariadb_without_a_binary_log_has_no_replica(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("mariadb db", "");
     run_command_and_wait(world, "add mariadb copy on b replicaof=db", 2000);
     assert_true(logged(world, "copy", "Binary log is not open"));
@@ -139,9 +134,8 @@ static void mariadb_without_a_binary_log_has_no_replica(void **unused)
     plain_close(world);
 }
 
-static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
+static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **)
 {
-    (void)unused;
     for (int has_slot = 0; has_slot < 2; has_slot++) {
         struct world *world = open_database_world("postgres db", "max_wal_size=32MB");
         uint32_t db = component_find(world, "db");
@@ -163,9 +157,8 @@ static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
     }
 }
 
-static void a_restore_skips_an_incomplete_dump(void **unused)
+static void a_restore_skips_an_incomplete_dump(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("postgres db", "");
     run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
     assert_int_equal(plain_try(world, "restore db from=dump").id, ERROR_COPY_NONE);
@@ -188,9 +181,8 @@ static void a_restore_skips_an_incomplete_dump(void **unused)
     plain_close(world);
 }
 
-static void a_dump_outlives_its_database(void **unused)
+static void a_dump_outlives_its_database(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("mysql db", "");
     run_more_ms(world, 2000);
     run_command_and_wait(world, "dump db to=vault", 1000);
@@ -203,9 +195,8 @@ static void a_dump_outlives_its_database(void **unused)
     plain_close(world);
 }
 
-static void a_backup_is_limited_by_the_links_bandwidth(void **unused)
+static void a_backup_is_limited_by_the_links_bandwidth(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("postgres db", "");
     run_command_and_wait(world, "link a vault bandwidth=80Kbit", 5000);
     run_command_and_wait(world, "dump db to=vault", 7000); /* 80 KB */
@@ -220,9 +211,8 @@ static void a_backup_is_limited_by_the_links_bandwidth(void **unused)
     plain_close(world);
 }
 
-static void archive_timeout_bounds_the_loss(void **unused)
+static void archive_timeout_bounds_the_loss(void **)
 {
-    (void)unused;
     struct world *world =
         open_database_world("postgres db", "archive_mode=on archive_to=vault archive_timeout=5s");
     run_command_and_wait(world, "base-backup db", 18000);
@@ -238,9 +228,8 @@ static void archive_timeout_bounds_the_loss(void **unused)
     plain_close(world);
 }
 
-static void nightly_dumps_share_their_rows_and_rotate(void **unused)
+static void nightly_dumps_share_their_rows_and_rotate(void **)
 {
-    (void)unused;
     struct world *world = open_database_world("postgres db", "");
     run_command_and_wait(world, "set w rate=1000/s", 5000);
     run_command_and_wait(world, "set w rate=0/s", 100);

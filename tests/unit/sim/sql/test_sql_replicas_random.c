@@ -336,9 +336,8 @@ static void account(struct world *world, uint64_t seed, unsigned promoted)
         same(world, "world.acked_lost", 0);
 }
 
-static void no_commit_is_unaccounted_for(void **unused)
+static void no_commit_is_unaccounted_for(void **)
 {
-    (void)unused;
     int64_t acked = 0, lost = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();

@@ -46,7 +46,7 @@ static void publish_messages_and_run(struct world *world, unsigned count)
     plain_check(world);
 }
 
-static void prefetch_limits_each_consumer(void **unused)
+static void prefetch_limits_each_consumer(void **)
 {
     static const struct {
         const char *settings;
@@ -59,7 +59,6 @@ static void prefetch_limits_each_consumer(void **unused)
                  {"work=1h concurrency=3 prefetch=2 ack=before", 3, 6},
                  {"work=1h threads=5 prefetch=2", 2, 2},
                  {"work=1h spring.rabbitmq.listener.simple.concurrency=6 prefetch=3", 6, 18}};
-    (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++)
         for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
             struct world *world = create_world_with_worker(setup, cases[i].settings);
@@ -71,7 +70,7 @@ static void prefetch_limits_each_consumer(void **unused)
 }
 
 /* The first two cases are the measurement brokers.rabbit.busy-consumer.1, in one process. */
-static void messages_wait_behind_their_own_consumer(void **unused)
+static void messages_wait_behind_their_own_consumer(void **)
 {
     static const struct {
         const char *settings;
@@ -80,7 +79,6 @@ static void messages_wait_behind_their_own_consumer(void **unused)
                  {"route=job work=0s concurrency=4 prefetch=1", 0},
                  {"route=job work=0s concurrency=2 prefetch=6", 5},
                  {"route=job work=0s threads=4", 0}};
-    (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++)
         for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
             struct world *world = create_world_with_worker(setup, cases[i].settings);
@@ -93,9 +91,8 @@ static void messages_wait_behind_their_own_consumer(void **unused)
         }
 }
 
-static void the_round_robin_counts_consumers(void **unused)
+static void the_round_robin_counts_consumers(void **)
 {
-    (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++) {
         struct world *world = create_world_with_worker(setup, "work=1ms concurrency=3");
         add_worker(world, setup, "single", "work=1ms threads=8");
@@ -110,7 +107,7 @@ static void the_round_robin_counts_consumers(void **unused)
 
 /* With Spring AMQP 3.2 and a classic queue of RabbitMQ 4.2, one of four consumers got a backlog of
  * 200 messages, and three shared one of 500. */
-static void the_first_consumers_to_subscribe_take_the_backlog(void **unused)
+static void the_first_consumers_to_subscribe_take_the_backlog(void **)
 {
     static const struct {
         const char *settings;
@@ -123,7 +120,6 @@ static void the_first_consumers_to_subscribe_take_the_backlog(void **unused)
                  {"work=1h concurrency=2", 510, 2, 2, 10},
                  {"work=1h concurrency=4 ack=none", 300, 2, 1, 0},
                  {"work=1h threads=4", 25, 4, 4, 0}};
-    (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++)
         for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
             struct world *world = create_world_with_worker(setup, cases[i].settings);
@@ -145,9 +141,8 @@ static void the_first_consumers_to_subscribe_take_the_backlog(void **unused)
         }
 }
 
-static void a_crash_returns_the_messages_of_all_consumers(void **unused)
+static void a_crash_returns_the_messages_of_all_consumers(void **)
 {
-    (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++) {
         struct world *world = create_world_with_worker(setup, "work=1h concurrency=3 prefetch=4");
         publish_messages_and_run(world, 50);

@@ -58,14 +58,13 @@ static int64_t sum_over_workers(struct world *world, const char *metric)
     return plain_metric(world, first) + plain_metric(world, second);
 }
 
-static void kafka_records_are_processed_or_skipped(void **unused)
+static void kafka_records_are_processed_or_skipped(void **)
 {
     static const char *const commits[] = {"batch", "batch", "after", "auto", "before"};
     static const char *const faults[] = {
         "set w0 concurrency=3", "set w0 concurrency=no threads=2", "set w1 concurrency=1",
         "set mq partitions=7",  "set w1 max.poll.records=2",       "set w1 max-failures=no",
         "set w1 commit=batch",  "set w0 failure-backoff=50ms"};
-    (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = world_with_route(seed);
         const char *commit = ONE_OF(commits);
@@ -106,7 +105,7 @@ static void kafka_records_are_processed_or_skipped(void **unused)
     }
 }
 
-static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
+static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **)
 {
     static const char *const faults[] = {"set w0 default-requeue-rejected=no",
                                          "set w0 prefetch=1",
@@ -118,7 +117,6 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
                                          "set w0 concurrency=no",
                                          "set w1 concurrency=2"};
     uint64_t rejected = 0;
-    (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = world_with_route(seed);
         say(world, "add rabbitmq dead on app-1 startup=1s");
@@ -174,9 +172,8 @@ static struct world *world_with_listener(const char *route, unsigned partitions,
     return world;
 }
 
-static void attempts_are_counted_across_rejoins(void **unused)
+static void attempts_are_counted_across_rejoins(void **)
 {
-    (void)unused;
     for (unsigned attempts = 2; attempts <= 5; attempts++) {
         struct world *world = world_with_listener("if key == 7 throw bad-address", attempts - 1, 30,
                                                   "failure-backoff=11s max-poll-interval=6s");
@@ -191,11 +188,10 @@ static void attempts_are_counted_across_rejoins(void **unused)
     }
 }
 
-static void a_crash_during_the_backoff_restarts_the_count_at_the_failing_record(void **unused)
+static void a_crash_during_the_backoff_restarts_the_count_at_the_failing_record(void **)
 {
     struct world *world = world_with_listener("if key == 7 throw bad-address", 3, 30,
                                               "max-failures=3 failure-backoff=20s");
-    (void)unused;
     plain_run_ms(world, 10000);
     same(world, "email.bad-address", 1);
     between(world, "w0.done", 1, 28);
@@ -209,12 +205,11 @@ static void a_crash_during_the_backoff_restarts_the_count_at_the_failing_record(
     plain_close(world);
 }
 
-static void another_exception_restarts_the_count(void **unused)
+static void another_exception_restarts_the_count(void **)
 {
     struct world *world =
         world_with_listener("n = incr cache tries; if n <= 3 throw mail-down; throw bad-address", 1,
                             1, "max-failures=4");
-    (void)unused;
     plain_run_ms(world, 30000);
     same(world, "email.mail-down", 3);
     same(world, "email.bad-address", 4);
@@ -230,10 +225,9 @@ static void another_exception_restarts_the_count(void **unused)
     plain_close(world);
 }
 
-static void dead_letters_need_another_kafka(void **unused)
+static void dead_letters_need_another_kafka(void **)
 {
     struct world *world = world_with_route(1);
-    (void)unused;
     plain_say(world, "add kafka mq on mq-1");
     plain_say(world, "add kafka mq2 on mq-1 join=mq");
     plain_say(world, "add worker w0 on work-1 from=mq");

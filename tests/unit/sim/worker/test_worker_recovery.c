@@ -47,7 +47,7 @@ static void assert_worker_recovers(struct world *world, const struct fault *faul
     plain_close(world);
 }
 
-static void a_kafka_consumer_resumes(void **unused)
+static void a_kafka_consumer_resumes(void **)
 {
     static const char *const settings[] = {
         "auto-offset-reset=earliest max-poll-interval=20s",
@@ -55,7 +55,6 @@ static void a_kafka_consumer_resumes(void **unused)
         "auto-offset-reset=earliest max-poll-interval=20s commit=before"};
     /* It sends its JoinGroup in the first window, and gets its partitions in the others. */
     static const uint64_t windows_ms[] = {0, 2950, 5950};
-    (void)unused;
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         for (size_t window = 0; window < sizeof windows_ms / sizeof *windows_ms; window++)
             for (unsigned step = 0; step < 12; step++)
@@ -66,9 +65,8 @@ static void a_kafka_consumer_resumes(void **unused)
 }
 
 /* While the broker syncs its records, it refuses the OffsetFetch and reports no coordinator. */
-static void a_coordinator_that_resigns_after_the_assignment_is_asked_again(void **unused)
+static void a_coordinator_that_resigns_after_the_assignment_is_asked_again(void **)
 {
-    (void)unused;
     for (unsigned step = 0; step < 12; step++) {
         struct world *world =
             create_world_with_broker(1 + step, "kafka", "auto-offset-reset=earliest");
@@ -84,9 +82,8 @@ static void a_coordinator_that_resigns_after_the_assignment_is_asked_again(void 
     }
 }
 
-static void a_rabbitmq_consumer_resumes(void **unused)
+static void a_rabbitmq_consumer_resumes(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         for (unsigned step = 0; step < 12; step++)
             assert_worker_recovers(create_world_with_broker(1, "rabbitmq", "prefetch=1"),
@@ -95,10 +92,9 @@ static void a_rabbitmq_consumer_resumes(void **unused)
 }
 
 /* The broker's new process has no record of the JoinGroup, and the consumer sends nothing else. */
-static void a_lost_join_times_out(void **unused)
+static void a_lost_join_times_out(void **)
 {
     struct world *world = create_world_with_broker(1, "kafka", "max-poll-interval=40s");
-    (void)unused;
     plain_run_ms(world, 2000);
     plain_say(world, "isolate mq-1");
     plain_say(world, "power-cut mq-1");
@@ -112,9 +108,8 @@ static void a_lost_join_times_out(void **unused)
     plain_close(world);
 }
 
-static void sigterm_during_the_handshake_ends_the_worker(void **unused)
+static void sigterm_during_the_handshake_ends_the_worker(void **)
 {
-    (void)unused;
     for (uint64_t at_ms = 0; at_ms <= 70; at_ms += 3) {
         struct world *world = create_world_with_broker(1, "rabbitmq", "");
         plain_run_ms(world, at_ms);
@@ -125,10 +120,9 @@ static void sigterm_during_the_handshake_ends_the_worker(void **unused)
     }
 }
 
-static void the_handshake_timeout_also_ends_a_shutdown(void **unused)
+static void the_handshake_timeout_also_ends_a_shutdown(void **)
 {
     struct world *world = create_world_with_broker(1, "rabbitmq", "");
-    (void)unused;
     plain_say(world, "pause mq");
     plain_run_ms(world, 1000);
     plain_say(world, "stop mail");
@@ -137,10 +131,9 @@ static void the_handshake_timeout_also_ends_a_shutdown(void **unused)
     plain_close(world);
 }
 
-static void acks_wait_for_room_in_the_send_buffer(void **unused)
+static void acks_wait_for_room_in_the_send_buffer(void **)
 {
     struct world *world = create_world_with_broker(1, "rabbitmq", "prefetch=1000");
-    (void)unused;
     plain_say(world, "set mail work=5ms");
     plain_say(world, "add client orders on mq-1 to=mq op=publish rate=10000/s count=1500");
     plain_say(world, "set app-1 tcp_wmem=4KiB");

@@ -13,7 +13,7 @@
 
 #define SAME_MEETING_MS (UINT64_C(6) * 60 * 60 * 1000)
 
-_Static_assert(CHAT_MAX_PARTICIPANTS == ONCALL_GROUP_MAX, "all who write have a place");
+static_assert(CHAT_MAX_PARTICIPANTS == ONCALL_GROUP_MAX, "all who write have a place");
 
 struct kept_group {
     struct oncall_group group;
@@ -109,10 +109,8 @@ static bool parse_call_chat_line(const struct model *model, struct chat_entry *m
 }
 
 /* No preview is needed, because the incident itself holds each change until Enter is pressed. */
-static bool call_skips_preview(const struct model *model, const struct chat_entry *messages,
-                               uint32_t count)
+static bool call_skips_preview(const struct model *, const struct chat_entry *, uint32_t)
 {
-    (void)model, (void)messages, (void)count;
     return true;
 }
 
@@ -151,10 +149,9 @@ const struct chat_reader console_chat = {.list_participants = list_members,
 
 /* --- The three retrospective answers, and the prediction for the second run ------------------- */
 
-static bool reads_as_number(void *user, const char *text)
+static bool reads_as_number(void *, const char *text)
 {
     int64_t number;
-    (void)user;
     return lesson_guess_number(text, &number);
 }
 

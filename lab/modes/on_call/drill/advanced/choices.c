@@ -34,12 +34,11 @@ static void add_choice(struct choices *choices, const char *rest, const char *su
 
 /* A component stays hidden until some output names it. A metric is chosen in two steps: first its
  * component, then its name. */
-static void add_candidate(void *user, const char *word, const char *help)
+static void add_candidate(void *user, const char *word, const char *)
 {
     struct choices *choices = user;
     char name[NAME_BYTES] = "";
     size_t typed = strlen(choices->last_word), length = strcspn(word, ".");
-    (void)help;
     text_add_bytes(&TEXT(name), word, length);
     bool is_component = oncall_has_component(choices->oncall, name);
     if (strncmp(word, choices->last_word, typed) != 0 || !word[typed] ||

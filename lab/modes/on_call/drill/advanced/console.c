@@ -373,9 +373,8 @@ static void call_acknowledge(struct model *model)
     drill_view_update(model);
 }
 
-static void call_click_link_button(struct model *model, int32_t item)
+static void call_click_link_button(struct model *model, int32_t)
 {
-    (void)item;
     advanced_share_own_link(model);
 }
 

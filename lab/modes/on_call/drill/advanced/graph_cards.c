@@ -18,11 +18,10 @@ struct graph_samples {
 };
 
 static struct panel_sample graph_read_sample(const struct panel_run *run,
-                                             const struct panel_chart *chart, uint32_t index)
+                                             const struct panel_chart *, uint32_t index)
 {
     const struct graph_samples *samples = run->samples;
     const struct graph_point *point = &samples->points[index];
-    (void)chart;
     return (struct panel_sample){point->at_ns,
                                  .value = point->has_value ? point->number : UI_NO_VALUE};
 }

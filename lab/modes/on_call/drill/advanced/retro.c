@@ -122,10 +122,8 @@ static void write_result(struct document *document)
 }
 
 /* A single snapshot has no rates, and would show each of them as 0. */
-static void drop_rates(struct frame_context *frame, const struct part *component,
-                       struct ui_box *box)
+static void drop_rates(struct frame_context *, const struct part *, struct ui_box *box)
 {
-    (void)frame, (void)component;
     for (int i = 0; i < UI_BOX_LINES; i++)
         if (box->topics[i] == UI_TOPIC_RATE)
             box->lines[i] = box->short_lines[i] = NULL;
@@ -343,9 +341,8 @@ static void scroll_document(struct model *model, int lines)
     view->scroll = ui_max(-INT16_MAX, ui_min(view->scroll + lines, INT16_MAX));
 }
 
-static bool only_scrolls(int lines)
+static bool only_scrolls(int)
 {
-    (void)lines;
     return true;
 }
 

@@ -7,9 +7,8 @@
 
 /* --- In every drill --------------------------------------------------------------------------- */
 
-static void drill_run_hint(struct drill *drill, const char *argument)
+static void drill_run_hint(struct drill *drill, const char *)
 {
-    (void)argument;
     drill_get_behavior(drill)->show_hint(drill);
 }
 
@@ -60,9 +59,8 @@ static void drill_run_wait(struct drill *drill, const char *argument)
     drill_pass_time(drill, DRILL_SETTLING, SECOND_NS);
 }
 
-static void drill_run_test(struct drill *drill, const char *argument)
+static void drill_run_test(struct drill *drill, const char *)
 {
-    (void)argument;
     const struct drill_behavior *behavior = drill_get_behavior(drill);
     if (drill_verdict(drill) == DRILL_PASSED ||
         (drill_verdict(drill) == DRILL_FAILED && !behavior->prepare_retest(drill))) {
@@ -84,9 +82,8 @@ static void drill_run_test(struct drill *drill, const char *argument)
     drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
 }
 
-static void drill_run_help(struct drill *drill, const char *topic)
+static void drill_run_help(struct drill *drill, const char *)
 {
-    (void)topic;
     char help[DRILL_TEXT_BYTES];
     struct text text = TEXT(help);
     for (const struct drill_builtin *row = drill_builtins; row->run; row++)
@@ -150,9 +147,8 @@ static void advanced_run_wait(struct drill *drill, const char *argument)
         console->stage = ONCALL_WAITING;
 }
 
-static void advanced_run_resolve(struct drill *drill, const char *argument)
+static void advanced_run_resolve(struct drill *drill, const char *)
 {
-    (void)argument;
     struct oncall *console = drill->console;
     if (!oncall_alerts_cleared(console)) {
         drill_refuse(
@@ -176,9 +172,8 @@ static void advanced_run_resolve(struct drill *drill, const char *argument)
                             "해결로 처리했습니다. 문제가 다시 발생하면 온콜 알림을 받습니다."));
 }
 
-static void advanced_run_escalate(struct drill *drill, const char *argument)
+static void advanced_run_escalate(struct drill *drill, const char *)
 {
-    (void)argument;
     transcript_add(drill->console, ONCALL_STATUS,
                    DRILL_TR(drill, "Escalated to the next on-call engineer.",
                             "다음 온콜 담당자에게 에스컬레이션했습니다."));
@@ -186,9 +181,8 @@ static void advanced_run_escalate(struct drill *drill, const char *argument)
     oncall_begin_retro(drill->console);
 }
 
-static void advanced_run_page(struct drill *drill, const char *argument)
+static void advanced_run_page(struct drill *drill, const char *)
 {
-    (void)argument;
     char page[8 * DRILL_TEXT_BYTES];
     page_append_text(drill->console, &TEXT_CLEARED(page));
     transcript_add(drill->console, ONCALL_OUTPUT, page);

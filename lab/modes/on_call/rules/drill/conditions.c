@@ -228,7 +228,8 @@ static bool drill_compare(struct drill_evaluation *run, const struct command *wo
         return (strcmp(left.words, right.words) == 0) == (comparison == OP_EQUAL);
     return drill_make_number(run, &left, (enum unit)right.unit) &&
            drill_make_number(run, &right, (enum unit)left.unit) &&
-           condition_compare(left.number, right.number, &(struct condition){.operator = comparison});
+           condition_compare(left.number, right.number,
+                             &(struct condition){.operator = comparison});
 }
 
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule);

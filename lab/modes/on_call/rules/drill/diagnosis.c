@@ -40,9 +40,8 @@ static const struct diagnosis_method_step {
      {KIND_NONE},
      DIAGNOSIS_BIT(MEMORY) | DIAGNOSIS_BIT(DISK) | DIAGNOSIS_BIT(USAGE) | DIAGNOSIS_BIT(KERNEL)}};
 
-uint32_t diagnosis_count_method_steps(const struct drill *drill)
+uint32_t diagnosis_count_method_steps(const struct drill *)
 {
-    (void)drill;
     return sizeof diagnosis_method / sizeof *diagnosis_method;
 }
 

@@ -152,9 +152,8 @@ void drill_freeze_steps(struct drill *drill, const struct drill_rule *event)
         drill->progress.frozen = (uint32_t)(event - drill->rules);
 }
 
-void drill_outdate_findings(struct drill *drill, const struct drill_rule *event)
+void drill_outdate_findings(struct drill *drill, const struct drill_rule *)
 {
-    (void)event;
     evidence_forget_findings(&drill->console->evidence, drill_world(drill), 0);
 }
 

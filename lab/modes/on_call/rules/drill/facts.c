@@ -14,30 +14,24 @@
 #include "sim/redis/store_state.h"
 #include "sim/server/app/app.h"
 
-static bool drill_fact_host(struct world *world, uint32_t id, const char *argument,
-                            struct value *value)
+static bool drill_fact_host(struct world *world, uint32_t id, const char *, struct value *value)
 {
     uint32_t machine = component_at(world, id)->machine;
-    (void)argument;
     if (machine)
         text_add(&TEXT(value->words), component_at(world, machine)->name);
     return machine != 0;
 }
 
-static bool drill_fact_address(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool drill_fact_address(struct world *world, uint32_t id, const char *, struct value *value)
 {
     uint32_t machine = component_at(world, id)->machine;
-    (void)argument;
     if (machine)
         text_add_ip(&TEXT(value->words), tcp_address(world, machine));
     return machine != 0;
 }
 
-static bool drill_fact_alive(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool drill_fact_alive(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = component_at(world, id)->up != 0;
     return true;
 }
@@ -87,19 +81,15 @@ static bool drill_check_setting(const struct world *world, uint32_t id, const ch
     return parameter_find(kind, name) >= 0 || need_parameter(kind, name, 0, error);
 }
 
-static bool drill_fact_invalid_config(struct world *world, uint32_t id, const char *argument,
+static bool drill_fact_invalid_config(struct world *world, uint32_t, const char *,
                                       struct value *value)
 {
-    (void)id;
-    (void)argument;
     return drill_fact_name(world, drill_kinds_find_invalid(world), value);
 }
 
 /* A process that systemd will restart does not count. */
-static bool drill_fact_stopped(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool drill_fact_stopped(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     for (id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct component *process = component_at(world, id);
         if (component_kind(world, id)->process && process->kind != KIND_CLIENT && !process->up &&
@@ -109,18 +99,15 @@ static bool drill_fact_stopped(struct world *world, uint32_t id, const char *arg
     return drill_fact_name(world, id, value);
 }
 
-static bool drill_fact_aof_ready(struct world *world, uint32_t id, const char *argument,
+static bool drill_fact_aof_ready(struct world *world, uint32_t id, const char *,
                                  struct value *value)
 {
-    (void)argument;
     value->number = store_is_up(world, id) && store_at(world, id)->aof.state == AOF_ON;
     return true;
 }
 
-static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     uint32_t manifest = store_file(world, id, "manifest");
     value->number = 0;
     if (!manifest)
@@ -133,10 +120,8 @@ static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *arg
     return true;
 }
 
-static bool drill_fact_starts(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool drill_fact_starts(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = component_at(world, id)->life;
     return true;
 }
@@ -164,10 +149,9 @@ static bool drill_has_unapplied_setting(const struct world *world, uint32_t id)
     return false;
 }
 
-static bool drill_fact_needs_restart(struct world *world, uint32_t id, const char *argument,
+static bool drill_fact_needs_restart(struct world *world, uint32_t id, const char *,
                                      struct value *value)
 {
-    (void)argument;
     value->number = drill_has_unapplied_setting(world, id);
     if (component_at(world, id)->kind == KIND_STORE && store_is_up(world, id))
         value->number |= !config_file_matches_startup(world, id);

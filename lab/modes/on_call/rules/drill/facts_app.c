@@ -125,19 +125,16 @@ static bool app_url_leads_to_database(const struct world *world, uint32_t id,
            jdbc_url_database_exists(world, id, &url);
 }
 
-static bool app_fact_database_ok(struct world *world, uint32_t id, const char *argument,
+static bool app_fact_database_ok(struct world *world, uint32_t id, const char *,
                                  struct value *value)
 {
     const struct app_settings *settings = app_running_settings(world, id);
-    (void)argument;
     return metric_result(value, settings != NULL && app_url_leads_to_database(world, id, settings));
 }
 
-static bool app_fact_redis_ok(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool app_fact_redis_ok(struct world *world, uint32_t id, const char *, struct value *value)
 {
     const struct app_settings *settings = app_running_settings(world, id);
-    (void)argument;
     if (settings == NULL)
         return metric_result(value, 0);
 
@@ -147,12 +144,11 @@ static bool app_fact_redis_ok(struct world *world, uint32_t id, const char *argu
                                     resp_is_target(world, address.component));
 }
 
-static bool app_fact_needs_restart(struct world *world, uint32_t id, const char *argument,
+static bool app_fact_needs_restart(struct world *world, uint32_t id, const char *,
                                    struct value *value)
 {
     struct app_config config;
     const struct app_settings *running = app_running_settings(world, id);
-    (void)argument;
     if (!app_has_files(world, id))
         return metric_result(value, 0);
     if (!app_read_files(world, id, &config))
@@ -161,7 +157,7 @@ static bool app_fact_needs_restart(struct world *world, uint32_t id, const char 
                                     memcmp(running, &config.settings, sizeof *running) != 0);
 }
 
-static bool app_fact_config_problem(struct world *world, uint32_t id, const char *argument,
+static bool app_fact_config_problem(struct world *world, uint32_t id, const char *,
                                     struct value *value)
 {
     static const char *const names[] = {[APP_PROBLEM_ENVIRONMENT] = "environment",
@@ -172,7 +168,6 @@ static bool app_fact_config_problem(struct world *world, uint32_t id, const char
                                         [APP_PROBLEM_UNSUPPORTED] = "value"};
     struct app_config config;
     const char *name = "none";
-    (void)argument;
     if (!app_has_files(world, id))
         return false;
 

@@ -19,17 +19,13 @@ static bool read_summary_keys(struct snapshot_summary snapshot, struct value *va
     return snapshot.file != 0;
 }
 
-static bool read_snapshot_keys(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool read_snapshot_keys(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     return read_summary_keys(machine_best_snapshot(world, id), value);
 }
 
-static bool read_snapshot_path(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool read_snapshot_path(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     const uint32_t file = machine_best_snapshot(world, id).file;
     char path[FILE_PATH_BYTES];
     struct text word = TEXT_CLEARED(value->words);
@@ -41,10 +37,8 @@ static bool read_snapshot_path(struct world *world, uint32_t id, const char *arg
     return !word.cut;
 }
 
-static bool read_snapshot_lag(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool read_snapshot_lag(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     const uint32_t file = machine_best_snapshot(world, id).file;
     if (file == 0)
         return false;
@@ -90,11 +84,8 @@ static bool expires_app_write(const struct world *world, uint64_t position)
 }
 
 /* The ledger counts a replaced value as no loss, even if the learner has replaced it by hand. */
-static bool read_overwritten(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool read_overwritten(struct world *world, uint32_t, const char *, struct value *value)
 {
-    (void)id;
-    (void)argument;
     value->number = 0;
     for (uint64_t position = journal_end(world); position > 0; position--) {
         const struct journal_entry *entry = journal_entry(world, position);
@@ -121,11 +112,8 @@ static bool alters_preloaded_key(const struct world *world, const struct journal
 }
 
 /* The ledger does not follow preloaded keys, so it misses the learner's changes to them. */
-static bool read_has_altered_keys(struct world *world, uint32_t id, const char *argument,
-                                  struct value *value)
+static bool read_has_altered_keys(struct world *world, uint32_t, const char *, struct value *value)
 {
-    (void)id;
-    (void)argument;
     value->number = 0;
     for (uint64_t position = journal_end(world); position > 0 && !value->number; position--)
         value->number = alters_preloaded_key(world, journal_entry(world, position));
@@ -148,12 +136,9 @@ static const char *describe_key_change(const struct world *world, const struct j
     return "overwritten";
 }
 
-static bool read_key_change(struct world *world, uint32_t id, const char *argument,
-                            struct value *value)
+static bool read_key_change(struct world *world, uint32_t, const char *, struct value *value)
 {
     const char *change = NULL;
-    (void)id;
-    (void)argument;
     for (uint64_t position = journal_end(world); position > 0 && !change; position--)
         change = describe_key_change(world, journal_entry(world, position));
 
@@ -193,45 +178,36 @@ static bool read_has_directory(struct world *world, uint32_t id, const char *pat
     return true;
 }
 
-static bool read_dump_keys(struct world *world, uint32_t id, const char *argument,
-                           struct value *value)
+static bool read_dump_keys(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     return read_summary_keys(store_dump_summary(world, id), value);
 }
 
-static bool read_files_changed(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool read_files_changed(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = store_at(world, id)->files_changed != 0;
     return true;
 }
 
-static bool read_file_has_dir(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool read_file_has_dir(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = config_file_has_directory(world, id);
     return true;
 }
 
-static bool read_load_failed(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool read_load_failed(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = store_at(world, id)->load.refused != 0;
     return true;
 }
 
-static bool read_access(struct world *world, uint32_t id, const char *argument, struct value *value)
+static bool read_access(struct world *world, uint32_t id, const char *, struct value *value)
 {
     static const unsigned needed[] = {[DATA_FOLDER] = FILE_WRITE | FILE_SEARCH,
                                       [DATA_RDB] = FILE_READ,
                                       [DATA_AOF_BASE] = FILE_READ,
                                       [DATA_AOF_INCR] = FILE_READ | FILE_WRITE,
                                       [DATA_MANIFEST] = FILE_READ};
-    (void)argument;
     const char *obstacle = "ok";
     for (uint32_t file = 0; (file = file_next(world, component_at(world, id)->machine, file));) {
         const struct file_attributes attributes = data_file_attributes(world, file);
@@ -257,10 +233,8 @@ static bool is_backup(struct world *world, uint32_t file)
 }
 
 /* A backup counts on any host, because moving it away is as good as keeping it. */
-static bool read_backups(struct world *world, uint32_t id, const char *argument,
-                         struct value *value)
+static bool read_backups(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = 0;
     for (id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
         for (uint32_t file = 0; (file = file_next(world, id, file)) != 0;)
@@ -269,10 +243,8 @@ static bool read_backups(struct world *world, uint32_t id, const char *argument,
 }
 
 /* A file that is older than the world has a negative time. */
-static bool read_backup_age(struct world *world, uint32_t id, const char *argument,
-                            struct value *value)
+static bool read_backup_age(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = INT64_MAX;
     for (id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
         for (uint32_t file = 0; (file = file_next(world, id, file)) != 0;) {

@@ -80,13 +80,10 @@ static const struct {
                   {"surplus", is_surplus_replica},  {"banned", is_banned_node},
                   {"stopped", is_stopped_node}};
 
-static bool check_role(const struct world *world, uint32_t id, const char *argument,
-                       struct error *error)
+static bool check_role(const struct world *, uint32_t, const char *argument, struct error *error)
 {
     char role[NAME_BYTES], choices[256];
     struct text text = TEXT_CLEARED(choices);
-    (void)world;
-    (void)id;
     text_add_bytes(&TEXT_CLEARED(role), argument, strcspn(argument, ":"));
     for (size_t i = 0; i < sizeof node_roles / sizeof *node_roles; i++)
         text_printf(&text, "%s%s", i ? "|" : "", node_roles[i].name);
@@ -109,10 +106,9 @@ static uint32_t next_node_in_role(const struct world *world, uint32_t id, const 
     return 0;
 }
 
-static bool read_cluster_node(struct world *world, uint32_t id, const char *argument,
+static bool read_cluster_node(struct world *world, uint32_t, const char *argument,
                               struct value *value)
 {
-    (void)id;
     return drill_fact_name(world, next_node_in_role(world, 0, argument), value);
 }
 
@@ -125,10 +121,8 @@ static bool read_cluster_nodes(struct world *world, uint32_t id, const char *arg
     return true;
 }
 
-static bool read_readable_keys(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool read_readable_keys(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = 0;
     for (id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (is_slot_master(world, id) && cluster_state_is_ok(world, id))
@@ -136,10 +130,8 @@ static bool read_readable_keys(struct world *world, uint32_t id, const char *arg
     return true;
 }
 
-static bool read_served_slots(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool read_served_slots(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = 0;
     for (id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (is_slot_master(world, id) && cluster_state_is_ok(world, id))
@@ -147,20 +139,15 @@ static bool read_served_slots(struct world *world, uint32_t id, const char *argu
     return true;
 }
 
-static bool read_converging(struct world *world, uint32_t id, const char *argument,
-                            struct value *value)
+static bool read_converging(struct world *world, uint32_t, const char *, struct value *value)
 {
-    (void)id;
-    (void)argument;
     value->number = cluster_is_failing_over(world) || cluster_is_gossiping(world);
     return true;
 }
 
-static bool read_node_id(struct world *world, uint32_t id, const char *argument,
-                         struct value *value)
+static bool read_node_id(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    _Static_assert(sizeof value->words >= sizeof(struct cluster_node_id), "An ID must fit.");
-    (void)argument;
+    static_assert(sizeof value->words >= sizeof(struct cluster_node_id), "An ID must fit.");
     text_add(&TEXT(value->words), cluster_node_id(world, id).string);
     return is_cluster_node(world, id);
 }
@@ -173,10 +160,8 @@ static bool read_listed_by(struct world *world, uint32_t id, const char *argumen
     return true;
 }
 
-static bool read_forgotten_by(struct world *world, uint32_t id, const char *argument,
-                              struct value *value)
+static bool read_forgotten_by(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = cluster_count_forgetting(world, id, false);
     return true;
 }

@@ -184,10 +184,9 @@ static uint32_t process_next_in_state(const struct world *world, uint32_t id, co
 
 /* --- Facts ------------------------------------------------------------------------------------ */
 
-static bool fact_first_in_state(struct world *world, uint32_t id, const char *state,
+static bool fact_first_in_state(struct world *world, uint32_t, const char *state,
                                 struct value *value)
 {
-    (void)id;
     return drill_fact_name(world, process_next_in_state(world, 0, state), value);
 }
 
@@ -211,25 +210,20 @@ static uint32_t sentinel_find_extreme(const struct world *world, const char *set
     return best;
 }
 
-static bool fact_highest(struct world *world, uint32_t id, const char *setting, struct value *value)
+static bool fact_highest(struct world *world, uint32_t, const char *setting, struct value *value)
 {
-    (void)id;
     return drill_fact_name(world, sentinel_find_extreme(world, setting, 1), value);
 }
 
-static bool fact_lowest(struct world *world, uint32_t id, const char *setting, struct value *value)
+static bool fact_lowest(struct world *world, uint32_t, const char *setting, struct value *value)
 {
-    (void)id;
     return drill_fact_name(world, sentinel_find_extreme(world, setting, -1), value);
 }
 
-static bool fact_check_state(const struct world *world, uint32_t id, const char *state,
-                             struct error *error)
+static bool fact_check_state(const struct world *, uint32_t, const char *state, struct error *error)
 {
     char choices[256];
     struct text text = TEXT_CLEARED(choices);
-    (void)world;
-    (void)id;
     for (size_t i = 0; i < sizeof process_states / sizeof *process_states; i++)
         text_printf(&text, "%s%s", i ? "|" : "", process_states[i].name);
     return drill_fact_check_choice(state, choices, error);
@@ -243,11 +237,10 @@ static bool fact_check_setting(const struct world *world, uint32_t id, const cha
                                                 setting, error);
 }
 
-static bool fact_portless_replicaof(struct world *world, uint32_t id, const char *argument,
+static bool fact_portless_replicaof(struct world *world, uint32_t id, const char *,
                                     struct value *value)
 {
     char file[CONFIG_TEXT_BYTES];
-    (void)argument;
     config_file_read(world, id, &TEXT_CLEARED(file));
     for (struct config_line line = {.next = file}; config_line_next(&line);)
         if (line.words.count == 2 && config_line_is(&line, 0, "replicaof slaveof")) {
@@ -262,10 +255,8 @@ static bool redis_is_near_limit(struct world *world, uint32_t id, uint64_t limit
     return limit != 0 && (uint64_t)metric_by_name(world, id, "used_memory") > limit - limit / 5;
 }
 
-static bool fact_nearly_full(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool fact_nearly_full(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     for (id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (store_is_up(world, id) &&
             (redis_is_near_limit(world, id, parameter_get(world, id, STORE_MAXMEMORY)) ||

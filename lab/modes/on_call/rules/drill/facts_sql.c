@@ -4,28 +4,23 @@
 #include "sim/sql/lock_waits.h"
 
 /* The value is text, because `KILL` takes a connection's id without separators. */
-static bool sql_fact_blocker(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool sql_fact_blocker(struct world *world, uint32_t id, const char *, struct value *value)
 {
     const uint32_t pid = lock_waits_main_blocker(world, id);
-    (void)argument;
     if (pid != 0)
         text_add_u64(&TEXT(value->words), pid);
     return pid != 0;
 }
 
-static bool sql_fact_blocked(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+static bool sql_fact_blocked(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = lock_waits_count(world, id);
     return true;
 }
 
-static bool sql_fact_blocked_for(struct world *world, uint32_t id, const char *argument,
+static bool sql_fact_blocked_for(struct world *world, uint32_t id, const char *,
                                  struct value *value)
 {
-    (void)argument;
     value->number = (int64_t)lock_waits_longest_ns(world, id);
     return true;
 }

@@ -21,27 +21,24 @@
 #define WEB_UPSTREAM_STATES "missing|down|failed|backup|active"
 #define WEB_OBSTACLES       "none|header|version|pool|order"
 
-static bool web_read_needs_reload(struct world *world, uint32_t id, const char *argument,
+static bool web_read_needs_reload(struct world *world, uint32_t id, const char *,
                                   struct value *value)
 {
-    (void)argument;
     value->number = nginx_files_need_reload(world, id);
     return true;
 }
 
-static bool web_read_config_problem(struct world *world, uint32_t id, const char *argument,
+static bool web_read_config_problem(struct world *world, uint32_t id, const char *,
                                     struct value *value)
 {
-    (void)argument;
     value_add_exact(&TEXT(value->words), nginx_files_find_problem(world, id), UNIT_CHOICE,
                     WEB_PROBLEMS);
     return true;
 }
 
-static bool web_check_server(const struct world *world, uint32_t id, const char *name,
+static bool web_check_server(const struct world *world, uint32_t, const char *name,
                              struct error *error)
 {
-    (void)id;
     const uint32_t server = component_find(world, name);
     if (server != 0 && component_at(world, server)->kind == KIND_SERVER)
         return true;
@@ -86,11 +83,10 @@ static bool web_read_max_websockets(struct world *world, uint32_t id, const char
 }
 
 /* Sends a browser's handshake through the running nginx to its first app. */
-static bool web_read_handshake_status(struct world *world, uint32_t id, const char *argument,
+static bool web_read_handshake_status(struct world *world, uint32_t id, const char *,
                                       struct value *value)
 {
     struct message handshake = {.type = WS_UPGRADE};
-    (void)argument;
     value->number = 404;
     if (!forwarding_rewrite_message(world, id, &handshake))
         return true;
@@ -115,10 +111,9 @@ static bool web_read_forwarded_path(struct world *world, uint32_t id, const char
     return path[0] != 0;
 }
 
-static bool web_read_reuse_obstacle(struct world *world, uint32_t id, const char *argument,
+static bool web_read_reuse_obstacle(struct world *world, uint32_t id, const char *,
                                     struct value *value)
 {
-    (void)argument;
     value_add_exact(&TEXT(value->words), nginx_view_reuse_obstacle(world, id), UNIT_CHOICE,
                     WEB_OBSTACLES);
     return true;
@@ -136,10 +131,8 @@ static bool web_read_wrong_port(struct world *world, uint32_t id, const char *na
     return true;
 }
 
-static bool web_read_last_error(struct world *world, uint32_t id, const char *argument,
-                                struct value *value)
+static bool web_read_last_error(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = (int64_t)access_log_errors(world, id).last_status;
     return true;
 }
@@ -164,10 +157,8 @@ const struct drill_fact drill_balancer_facts[] = {
      .arguments = "connections|files"},
     {0}};
 
-static bool web_read_listening(struct world *world, uint32_t id, const char *argument,
-                               struct value *value)
+static bool web_read_listening(struct world *world, uint32_t id, const char *, struct value *value)
 {
-    (void)argument;
     value->number = tcp_listens_at(world, id, app_listening_port(world, id));
     return true;
 }
@@ -185,11 +176,9 @@ static bool web_read_accepted_since(struct world *world, uint32_t id, const char
 }
 
 /* Only SIGKILL leaves no exit status.  The next start forgets how the process ended. */
-static bool web_read_was_killed(struct world *world, uint32_t id, const char *argument,
-                                struct value *value)
+static bool web_read_was_killed(struct world *world, uint32_t id, const char *, struct value *value)
 {
     const struct component *app = component_at(world, id);
-    (void)argument;
     value->number = !app->up && !app->restart.manual_action && app->restart.exited == 0;
     return true;
 }

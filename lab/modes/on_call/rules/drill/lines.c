@@ -154,10 +154,9 @@ static bool drill_intercept_command(void *owner, const char *command)
     return false;
 }
 
-static void drill_run_command(void *owner, const char *command)
+static void drill_run_command(void *owner, const char *)
 {
     struct drill *drill = owner;
-    (void)command;
     if (drill_shell(drill)->clears_screen) {
         oncall_clear_screen(drill->console);
         return;

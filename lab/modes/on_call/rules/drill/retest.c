@@ -23,9 +23,8 @@ bool drill_retest_reopen(struct drill *drill)
     return true;
 }
 
-void drill_retest_reopen_on_change(struct drill *drill, const char *command, bool is_change)
+void drill_retest_reopen_on_change(struct drill *drill, const char *, bool is_change)
 {
-    (void)command;
     if (is_change)
         drill_retest_reopen(drill);
 }

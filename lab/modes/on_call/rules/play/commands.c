@@ -219,24 +219,19 @@ void commands_run(struct oncall *oncall, const char *line)
 
 /* --- Completion ------------------------------------------------------------------------------- */
 
-static bool is_hidden_metric(void *user, const char *metric)
+static bool is_hidden_metric(void *, const char *metric)
 {
-    (void)user;
     return rules_is_secret_metric(metric);
 }
 
-static const char *no_variant(void *user, uint32_t i, const char **change)
+static const char *no_variant(void *, uint32_t, const char **change)
 {
-    (void)user;
-    (void)i;
     *change = NULL;
     return NULL;
 }
 
-static const char *no_mark(void *user, uint32_t i)
+static const char *no_mark(void *, uint32_t)
 {
-    (void)user;
-    (void)i;
     return NULL;
 }
 

@@ -7,7 +7,7 @@
 #include "sim/net/way.h"
 #include "sim/sentinel/sentinel.h"
 
-_Static_assert(SERVICE_MAP_COMPONENTS <= EVIDENCE_PROGRAMS_MAX, "the whole map can be recorded");
+static_assert(SERVICE_MAP_COMPONENTS <= EVIDENCE_PROGRAMS_MAX, "the whole map can be recorded");
 
 /* Returns NULL for a component that the picture lacks. */
 static struct evidence_program *inspections_get(struct oncall *oncall, uint32_t id)

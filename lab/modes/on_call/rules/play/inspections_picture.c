@@ -7,7 +7,7 @@
 
 #define INSPECTIONS_TITLE_BYTES 20 /* A box with longer names lists them in its lines instead. */
 
-_Static_assert(SERVICE_MAP_BOXES <= INCIDENT_PICTURE_BOXES, "every box of the map has a place");
+static_assert(SERVICE_MAP_BOXES <= INCIDENT_PICTURE_BOXES, "every box of the map has a place");
 
 struct inspections_layout {
     struct oncall *oncall;

@@ -26,7 +26,7 @@
                        */
 /* The time after a change at which a prediction is evaluated. */
 #define PREDICTION_DELAY_NS (60 * SECOND_NS)
-#define HINT_DELAY_NS       (60 * SECOND_NS) /* The time that a colleague takes to reply with a hint. */
+#define HINT_DELAY_NS (60 * SECOND_NS) /* The time that a colleague takes to reply with a hint. */
 /* After this long without a change, a hint is offered once. */
 #define STUCK_NS        (240 * SECOND_NS)
 #define PAGE_REPEAT_NS  (300 * SECOND_NS) /* An unacknowledged page repeats at this interval. */

@@ -2,7 +2,6 @@
 #ifndef LAB_MODES_ON_CALL_RULES_PLAY_PROGRAM_PROMPT_H
 #define LAB_MODES_ON_CALL_RULES_PLAY_PROGRAM_PROMPT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct oncall;

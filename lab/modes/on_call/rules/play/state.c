@@ -14,10 +14,9 @@ struct world *oncall_world(const struct oncall *oncall)
 
 /* --- Session callbacks ------------------------------------------------------------------------ */
 
-static void capture_session_text(void *user, int variant, const char *text)
+static void capture_session_text(void *user, int, const char *text)
 {
     struct oncall *oncall = user;
-    (void)variant;
     if (oncall->capture)
         text_add(oncall->capture, text);
 }

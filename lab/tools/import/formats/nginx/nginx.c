@@ -277,13 +277,12 @@ static void create_host(void *user, char name[PLAN_NAME_BYTES])
 
 static uint32_t create_server(void *user, const struct nginx_route *route,
                               const struct nginx_server *server, char (*names)[PLAN_NAME_BYTES],
-                              uint32_t capacity)
+                              uint32_t)
 {
     struct standalone *standalone = user;
     const char *known = variables_find(&standalone->components, server->address),
                *address = server->address;
     char host[NGINX_NAME], machine[PLAN_NAME_BYTES];
-    (void)capacity;
     if (known) {
         snprintf(names[0], PLAN_NAME_BYTES, "%s", known);
         return 1;

@@ -82,14 +82,13 @@ static bool is_open(const struct model *model)
     return proxy_screen_of(model)->fault_proxy != NULL;
 }
 
-static void time_passes(struct model *model, uint64_t elapsed_ns)
+static void time_passes(struct model *model, uint64_t)
 {
     struct proxy_screen_state *proxy = proxy_screen_of(model);
     const uint64_t beat_ns = FAULT_PROXY_SECOND / BEATS_PER_SECOND;
     uint64_t before_ns = proxy->time_ns;
     /* `elapsed_ns` omits time during which the computer was busy, but the real app waits through
      * that too. */
-    (void)elapsed_ns;
     proxy->time_ns = model->wall_ns() - proxy->start_ns;
     model->redraw |= proxy->time_ns / beat_ns != before_ns / beat_ns;
     if (proxy->time_ns - proxy->snapshot_ns >= FAULT_PROXY_SECOND / DRAWS_PER_SECOND)
@@ -97,9 +96,7 @@ static void time_passes(struct model *model, uint64_t elapsed_ns)
 }
 
 #define FAULT(key, state, en, ko)                                                                  \
-    {                                                                                              \
-        key, IN_HELP, {en, ko}, .step = press_fault, .by = (state), .group = KEYS_BREAK            \
-    }
+    {key, IN_HELP, {en, ko}, .step = press_fault, .by = (state), .group = KEYS_BREAK}
 
 static const struct action keys[] = {
     FAULT("x", ENDPOINT_KILLED, "reset and refuse connections", "커넥션 리셋 및 접속 거절"),

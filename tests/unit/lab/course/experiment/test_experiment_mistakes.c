@@ -27,9 +27,8 @@ static void assert_command_prints(const char *command, int status, const char *e
         fail_msg("expected status %d and `%s` from %s:\n%s", status, expected, command, output);
 }
 
-static void the_table_covers_scheduled_commands(void **state)
+static void the_table_covers_scheduled_commands(void **)
 {
-    (void)state;
     write_experiment("at 30.05s kill s\n" CONTROL);
     assert_command_prints(COMPARE, 0, " 301\n");
     write_experiment(CONTROL "value b \"B\" after 20.05s kill s");
@@ -38,7 +37,7 @@ static void the_table_covers_scheduled_commands(void **state)
     assert_command_prints(COMPARE " --json", 0, "run 10s");
 }
 
-static void a_rejected_file_names_the_cause(void **state)
+static void a_rejected_file_names_the_cause(void **)
 {
     static const char *const cases[][2] = {
         {CONTROL "value b \"B\"\n  set s appendonly=yes",
@@ -53,14 +52,13 @@ static void a_rejected_file_names_the_cause(void **state)
         {CONTROL "value b \"B\" set c rate=5/s;set c timeout=1s", "write ` && `"},
         {CONTROL "value b \"B\" appendonly=yes", "`set COMPONENT appendonly=yes`"},
         {CONTROL "value b 'Two words'", "use double quotes"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         write_experiment(cases[i][0]);
         assert_command_prints(COMPARE, 2, cases[i][1]);
     }
 }
 
-static void a_misleading_file_runs_with_a_warning(void **state)
+static void a_misleading_file_runs_with_a_warning(void **)
 {
     static const char *const cases[][2] = {
         {CONTROL "value b \"B\" set s appendfsync=always", ":8:13: warning: "},
@@ -71,7 +69,6 @@ static void a_misleading_file_runs_with_a_warning(void **state)
         {"at 4s kill s\nsettle 3s\n" CONTROL, ":6:1: warning: the table ends"},
         {CONTROL "action d \"D\" kill s && after 15s start s", "more than 15s"},
         {CONTROL "run 1s\nkill s\nrun 1s", ":9:1: warning: an experiment ignores"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         write_experiment(cases[i][0]);
         assert_command_prints("$O explore $T/e.lab --plain 2>&1 </dev/null", 0, cases[i][1]);
@@ -80,18 +77,16 @@ static void a_misleading_file_runs_with_a_warning(void **state)
     }
 }
 
-static void a_setting_that_one_row_needs_has_no_warning(void **state)
+static void a_setting_that_one_row_needs_has_no_warning(void **)
 {
-    (void)state;
     write_experiment("set s appendfsync=always\n" CONTROL
                      "value b \"B\" set s appendfsync=no\nalso set s appendonly=yes");
     assert_command_prints("$O explore $T/e.lab --plain 2>&1 </dev/null", 0, "Lost");
     assert_null(strstr(output, "warning"));
 }
 
-static void reserved_names_and_wrong_metrics_are_errors(void **state)
+static void reserved_names_and_wrong_metrics_are_errors(void **)
 {
-    (void)state;
     write_experiment(CONTROL "at-risk c.sent");
     assert_command_prints(COMPARE, 2, "`c.sent` does not count writes at risk");
     write_experiment(CONTROL "control question \"Q\"\nvalue a \"A\"");

@@ -7,7 +7,7 @@
 #include "tests/unit/fixtures/plain_world.h"
 
 #define FIELD_LINES                                                                                \
-    "field online \"Users\" ko=\"사용자\" 5000 1..200000\n"                                     \
+    "field online \"Users\" ko=\"사용자\" 5000 1..200000\n"                                        \
     "field ram \"RAM\" 4GiB 512MiB..64GiB\n"                                                       \
     "field every \"Interval\" 10s 1ms..600s\n"                                                     \
     "field writes \"Writes\" 1000/s 1/s..50000/s\n"                                                \
@@ -22,7 +22,7 @@ static struct script_fields read_fields(void)
     return fields;
 }
 
-static void a_field_accepts_common_number_formats(void **state)
+static void a_field_accepts_common_number_formats(void **)
 {
     static const struct {
         int field;
@@ -59,7 +59,6 @@ static void a_field_accepts_common_number_formats(void **state)
                   {DISK, "1000Mb/s", "125 MB/s"},
                   {DISK, "250MBps", "250 MB/s"},
                   {DISK, "250mb/s", "250 MB/s"}};
-    (void)state;
     for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
         struct script_field field = read_fields().items[inputs[i].field];
         char shown[64] = "";
@@ -70,7 +69,7 @@ static void a_field_accepts_common_number_formats(void **state)
     }
 }
 
-static void a_wrong_value_names_its_cause_and_changes_nothing(void **state)
+static void a_wrong_value_names_its_cause_and_changes_nothing(void **)
 {
     static const struct {
         int field;
@@ -99,7 +98,6 @@ static void a_wrong_value_names_its_cause_and_changes_nothing(void **state)
                   {RAM, "1,5", "comma"},
                   {ONLINE, "1,5k", "comma"},
                   {ONLINE, "1.000,500", "comma"}};
-    (void)state;
     for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
         struct script_field field = read_fields().items[inputs[i].field];
         char message[256] = "";
@@ -113,10 +111,9 @@ static void a_wrong_value_names_its_cause_and_changes_nothing(void **state)
     }
 }
 
-static void any_value_survives_a_round_trip_through_a_link(void **state)
+static void any_value_survives_a_round_trip_through_a_link(void **)
 {
     struct stream random = stream_of(1, "fields", "values");
-    (void)state;
     for (int round = 0; round < 2000; round++) {
         struct script_fields fields = read_fields();
         struct script_field *field = &fields.items[round % fields.count], parsed = *field;
@@ -131,7 +128,7 @@ static void any_value_survives_a_round_trip_through_a_link(void **state)
     }
 }
 
-static void an_expression_keeps_its_unit(void **state)
+static void an_expression_keeps_its_unit(void **)
 {
     static const char *const cases[][2] = {
         {"heap=${ram / 4}", "heap=1GiB"},
@@ -148,7 +145,6 @@ static void an_expression_keeps_its_unit(void **state)
         {"a # ${none}", "a # ${none}"},
         {"\"# ${online}\"", "\"# 5000\""}};
     const struct script_fields fields = read_fields();
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char *expanded =
             script_fields_expand(&fields, cases[i][0], strlen(cases[i][0]), &(struct error){0});
@@ -158,7 +154,7 @@ static void an_expression_keeps_its_unit(void **state)
     }
 }
 
-static void an_invalid_expression_reports_its_position(void **state)
+static void an_invalid_expression_reports_its_position(void **)
 {
     static const char *const lines[] = {"\nx ${users}",     "\nx\"${users}\"",
                                         "\nx ${RAM}",       "\nx ${ram + every}",
@@ -166,7 +162,6 @@ static void an_invalid_expression_reports_its_position(void **state)
                                         "\nx ${ram * ram}", "\nx ${online",
                                         "\nx ${}",          "\nx ${((((((((((((((((((((1}"};
     const struct script_fields fields = read_fields();
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         struct error error = {0};
         assert_null(script_fields_expand(&fields, lines[i], strlen(lines[i]), &error));
@@ -184,11 +179,10 @@ static struct session *build_session(const char *script)
     return session;
 }
 
-static void a_plain_run_uses_the_defaults(void **state)
+static void a_plain_run_uses_the_defaults(void **)
 {
     struct session *session = build_session(FIELD_LINES "machine a ram=${ram * 2}\n");
     struct world *world = session_variant(session, 0)->world;
-    (void)state;
     assert_int_equal(parameter_get(world, component_find(world, "a"),
                                    (unsigned)parameter_find(catalog[KIND_MACHINE], "ram")),
                      UINT64_C(8) << 30);
@@ -196,11 +190,10 @@ static void a_plain_run_uses_the_defaults(void **state)
     session_close(build_session("world \"A file without fields keeps its ${text}\"\n"));
 }
 
-static void tracking_a_second_peak_keeps_the_peak_of_a_later_component(void **state)
+static void tracking_a_second_peak_keeps_the_peak_of_a_later_component(void **)
 {
     struct session *session = build_session("machine a\n");
     struct value peak, now;
-    (void)state;
     assert_true(session_line(session, "add store cache on a save=\"1 1\"", &(struct error){0}));
     assert_true(session_line(session, "add client app on a to=cache op=set rate=100/s count=100",
                              &(struct error){0}));

@@ -7,16 +7,14 @@
 
 static struct copy copy;
 
-static int copy_skeleton(void **state)
+static int copy_skeleton(void **)
 {
-    (void)state;
     copy_lesson(&copy, "lessons/skeleton", "01-skeleton");
     return 0;
 }
 
-static int remove_copy(void **state)
+static int remove_copy(void **)
 {
-    (void)state;
     copy_close(&copy);
     return 0;
 }
@@ -30,19 +28,17 @@ static struct lesson *open_copy(void)
     return lesson;
 }
 
-static void the_skeleton_passes_without_a_warning(void **state)
+static void the_skeleton_passes_without_a_warning(void **)
 {
-    (void)state;
     look(&copy, 1, LANGUAGE_EN);
     assert_string_equal(copy.found, "");
 }
 
-static void the_accessors_return_the_parsed_values(void **state)
+static void the_accessors_return_the_parsed_values(void **)
 {
     struct lesson *lesson = open_copy();
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
     char facts[400] = "";
-    (void)state;
     assert_non_null(strstr(lesson_teaser(text), "home screen"));
     assert_int_equal(text->questions[0].scale, 10000);
     assert_string_equal(text->questions[0].label, "orders lost");
@@ -69,13 +65,12 @@ static void the_accessors_return_the_parsed_values(void **state)
     lesson_close(lesson);
 }
 
-static void an_option_has_a_label_commands_and_a_reason(void **state)
+static void an_option_has_a_label_commands_and_a_reason(void **)
 {
     struct lesson *lesson = open_copy();
     struct lesson_option option;
     char command[80];
     const char *line = "tell a SET k \"x && # y\" && kill a# label && no command";
-    (void)state;
     assert_true(lesson_option(&lesson->text[LANGUAGE_KO], 2, &option));
     assert_false(lesson_option(&lesson->text[LANGUAGE_KO], 3, &option));
     assert_true(lesson_option(&lesson->text[LANGUAGE_EN], 1, &option));
@@ -100,9 +95,8 @@ static void assert_sentence(struct sentence sentence, const char *expected)
     assert_memory_equal(sentence.start, expected, sentence.length);
 }
 
-static void an_explanation_has_a_cause_callouts_and_a_concept(void **state)
+static void an_explanation_has_a_cause_callouts_and_a_concept(void **)
 {
-    (void)state;
     damage(&copy, EN, "is **durability**.", "is **durability**. It costs 1.5 ms, e.g. here.");
     damage(&copy, BOTH, "callout memory", "callout main:memory");
     struct lesson *lesson = open_copy();
@@ -133,7 +127,7 @@ static void an_explanation_has_a_cause_callouts_and_a_concept(void **state)
 #define IN_EXPLAIN(line) "own orders", line "\nown orders"
 #define IN_VARY(line)    "ram=8GiB\n", "ram=8GiB\n" line "\n"
 
-static void mistakes_are_reported_with_line_and_column(void **state)
+static void mistakes_are_reported_with_line_and_column(void **)
 {
     static const struct row rows[] = {
         {BOTH, IN_WATCH("caption soon \"A\""), "en.md:55:9: this `caption` line is malformed"},
@@ -206,13 +200,11 @@ static void mistakes_are_reported_with_line_and_column(void **state)
         {KO, "needs:\n", "needs:\nteaser: A\n",
          "ko.md:6:1: `teaser` differs between ko.md and en.md"},
     };
-    (void)state;
     rows_check(ROWS(rows), 0);
 }
 
-static void chart_with_a_file_is_still_a_command(void **state)
+static void chart_with_a_file_is_still_a_command(void **)
 {
-    (void)state;
     damage(&copy, BOTH, "pause cache", "chart run.svg");
     struct lesson *lesson = open_copy();
     const struct block *block = &lesson->text[LANGUAGE_EN].blocks[STEP_TRY][2];
@@ -221,9 +213,8 @@ static void chart_with_a_file_is_still_a_command(void **state)
     lesson_close(lesson);
 }
 
-static void long_text_and_dependent_options_are_only_warnings(void **state)
+static void long_text_and_dependent_options_are_only_warnings(void **)
 {
-    (void)state;
     damage(&copy, EN, "is wiped.", "is wiped, which takes far more words to say than one row has.");
     damage(&copy, BOTH, "set cache save=\"60 1\"", "machine m\nadd store s on m");
     damage(&copy, WORLD, "watch orders.acked",
@@ -235,9 +226,8 @@ static void long_text_and_dependent_options_are_only_warnings(void **state)
     assert_non_null(strstr(copy.found, "warning: this option depends on another option"));
 }
 
-static void a_setting_without_effect_is_a_warning(void **state)
+static void a_setting_without_effect_is_a_warning(void **)
 {
-    (void)state;
     damage(&copy, WORLD, "watch orders.acked", "machine idle clock_offset=1s\nwatch orders.acked");
     look(&copy, 2, LANGUAGE_EN);
     assert_int_equal(copy.failed, 0);
@@ -248,7 +238,7 @@ static void a_setting_without_effect_is_a_warning(void **state)
 
 #define TEN_WORDS "a b c d e f g h i {orders.rate} "
 
-static void each_budget_has_its_warning(void **state)
+static void each_budget_has_its_warning(void **)
 {
     static const char *const changes[][3] = {
         {"An app writes", TEN_WORDS "An app writes", "have 29 words; shorten them to 25"},
@@ -263,7 +253,6 @@ static void each_budget_has_its_warning(void **state)
         {"# More memory", "# More memory than any host can hold",
          "34 columns wide; shorten it to 28"},
         {"save 60 1", "save 3600 1 300 100 60 10000 30 5 1", "35 columns wide; shorten it to 34"}};
-    (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         damage(&copy, EN, changes[i][0], changes[i][1]);
     damage(&copy, BOTH, "set redis-1 ram",

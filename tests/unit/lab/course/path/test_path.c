@@ -81,9 +81,8 @@ static void play_step(struct lab *lab, uint32_t step, struct text *shown)
     assert_int_equal(explore->tradeoffs.question, path_get_item(model, step)->question);
 }
 
-static void after_the_stories_enter_visits_every_step_once_and_names_the_next(void **state)
+static void after_the_stories_enter_visits_every_step_once_and_names_the_next(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path *path = path_list_topics(&lab->model);
     static const char *const buttons[PATH_KINDS] = {[PATH_QUESTION] = "Enter  Next question",
@@ -116,9 +115,8 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     close_lab(lab);
 }
 
-static void a_further_question_leads_to_the_rest_of_its_own_topic(void **state)
+static void a_further_question_leads_to_the_rest_of_its_own_topic(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path *path = path_list_topics(&lab->model);
     int questions = 0;
@@ -135,9 +133,8 @@ static void a_further_question_leads_to_the_rest_of_its_own_topic(void **state)
     close_lab(lab);
 }
 
-static void free_play_hides_later_lessons_and_returns_to_its_stop(void **state)
+static void free_play_hides_later_lessons_and_returns_to_its_stop(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
     press(lab, KEY_CODE_ENTER);
@@ -152,9 +149,8 @@ static void free_play_hides_later_lessons_and_returns_to_its_stop(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_skips_what_was_seen_only_on_the_path(void **state)
+static void a_lesson_skips_what_was_seen_only_on_the_path(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct flow *flow = flow_of(&lab->model);
     mark_stories_played(lab);
@@ -181,9 +177,8 @@ static void assert_asks(struct lab *lab, const char *question)
 }
 
 /* The keep-alive story covers the first and the last of this lesson's three questions. */
-static void a_covered_question_is_skipped_but_stays_within_reach(void **state)
+static void a_covered_question_is_skipped_but_stays_within_reach(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const uint32_t lesson = lesson_numbered(lab, 8);
     path_open(&lab->model, lesson);
@@ -205,9 +200,8 @@ static void a_covered_question_is_skipped_but_stays_within_reach(void **state)
     close_lab(lab);
 }
 
-static void go_deeper_selects_the_first_optional_step(void **state)
+static void go_deeper_selects_the_first_optional_step(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     const struct path *path = path_list_topics(&lab->model);
     mark_stories_played(lab);
@@ -224,9 +218,8 @@ static void go_deeper_selects_the_first_optional_step(void **state)
     close_lab(lab);
 }
 
-static void search_opens_a_further_question_before_any_footnote(void **state)
+static void search_opens_a_further_question_before_any_footnote(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"HTTP/2", "multiplexing"},
                                            {"QUIC", "multiplexing"},
                                            {"멀티플렉싱", "multiplexing"},
@@ -250,9 +243,8 @@ static void search_opens_a_further_question_before_any_footnote(void **state)
 }
 
 /* These are the records that 0.12.0 wrote, before the topics had their present stories. */
-static void released_ticks_survive_but_cover_no_question(void **state)
+static void released_ticks_survive_but_cover_no_question(void **)
 {
-    (void)state;
     static const struct saved_result ticks[] = {{"seen-tour", "persistence", .name = "plug"},
                                                 {"seen-answer", "persistence", .name = "loss"},
                                                 {"seen-tour", "replication", .name = "failover"},
@@ -277,9 +269,8 @@ static void released_ticks_survive_but_cover_no_question(void **state)
     place_remove(&place);
 }
 
-static void a_released_link_ends_on_the_main_answer_and_leads_on(void **state)
+static void a_released_link_ends_on_the_main_answer_and_leads_on(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(open_link(lab, "#explore=keep-alive"));
     for (int round = 0; round < 2; round++) {
@@ -297,9 +288,8 @@ static void a_released_link_ends_on_the_main_answer_and_leads_on(void **state)
     close_lab(lab);
 }
 
-static void a_tick_that_cannot_be_stored_is_reported(void **state)
+static void a_tick_that_cannot_be_stored_is_reported(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -320,9 +310,8 @@ static void a_tick_that_cannot_be_stored_is_reported(void **state)
     place_remove(&place);
 }
 
-static void ticks_are_stored_and_exported(void **state)
+static void ticks_are_stored_and_exported(void **)
 {
-    (void)state;
     struct where places[] = {place_make(), place_make()};
     struct progress *first = open_good(&places[0]), *second = open_good(&places[1]);
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -368,9 +357,8 @@ static void assert_address_leads_back(struct lab *lab, const char *part)
     page_assert_nothing_cut(lab);
 }
 
-static void each_step_has_an_address(void **state)
+static void each_step_has_an_address(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     lab->model.slices = true;
     page_click_on(lab, "Redis persistence");
@@ -384,9 +372,8 @@ static void each_step_has_an_address(void **state)
     close_lab(lab);
 }
 
-static void empty_lines_follow_the_path_in_plain_mode(void **state)
+static void empty_lines_follow_the_path_in_plain_mode(void **)
 {
-    (void)state;
     static char output[32768];
     const char *rest = output;
     shell_run("yes '' | head -15 | OUTAGE_PROGRESS= \"$OUTAGE_PROGRAM\" --plain --lang en", output,
@@ -401,9 +388,8 @@ static void empty_lines_follow_the_path_in_plain_mode(void **state)
     }
 }
 
-static void a_lesson_does_not_tick_the_story_of_its_topic(void **state)
+static void a_lesson_does_not_tick_the_story_of_its_topic(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
     location_go(&lab->model, "#1");

@@ -12,9 +12,8 @@ static char output[32768];
 static struct where data_copy;
 
 /* The path only needs a brief with the right id, so the skeleton stands in for the real one. */
-static int copy_data_with_brief(void **state)
+static int copy_data_with_brief(void **)
 {
-    (void)state;
     data_copy = place_make();
     assert_int_equal(chdir("/"), 0); /* The lab also finds briefs in the current folder. */
     assert_int_equal(setenv("OUTAGE_DATA", data_copy.folder, 1), 0);
@@ -63,9 +62,8 @@ static uint32_t get_incident(struct lab *lab, const char *id)
     return path_make_step(PATH_DRILL, (uint32_t)home_find_drill(&lab->model, id));
 }
 
-static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(void **state)
+static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     finish_topics(lab, STORY_COUNT - 1);
     assert_shows(lab, "Enter  Next topic");
@@ -94,9 +92,8 @@ static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(voi
     close_lab(lab);
 }
 
-static void a_brief_that_was_played_early_leads_to_the_next_topic(void **state)
+static void a_brief_that_was_played_early_leads_to_the_next_topic(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     finish_topics(lab, 2);
     assert_string_equal(path_make_link_after_brief(&lab->model).label[LANGUAGE_EN],
@@ -104,9 +101,8 @@ static void a_brief_that_was_played_early_leads_to_the_next_topic(void **state)
     close_lab(lab);
 }
 
-static void home_offers_the_brief_until_a_passed_design_is_stored(void **state)
+static void home_offers_the_brief_until_a_passed_design_is_stored(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct saved_design design = {.brief = PATH_BRIEF_ID};
@@ -129,9 +125,8 @@ static void home_offers_the_brief_until_a_passed_design_is_stored(void **state)
     place_remove(&place);
 }
 
-static void data_without_the_brief_leads_to_an_incident(void **state)
+static void data_without_the_brief_leads_to_an_incident(void **)
 {
-    (void)state;
     assert_int_equal(
         shell_run("rm -r \"$OUTAGE_DATA/briefs/" PATH_BRIEF_ID "\"", output, sizeof output), 0);
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
@@ -158,9 +153,8 @@ static void assert_ending_fits(struct lab *lab)
 }
 
 /* Any topic can be the last one that a learner finishes. */
-static void the_ending_fits_below_the_takeaways_of_each_topic(void **state)
+static void the_ending_fits_below_the_takeaways_of_each_topic(void **)
 {
-    (void)state;
     static const int sizes[][2] = {
         {80, 23}, {80, 24}, {120, 30}, {120, 40}, {PHONE_COLUMNS, PHONE_ROWS}, {PHONE_COLUMNS, 42}};
     for (enum language language = 0; language < LANGUAGES; language++) {
@@ -188,9 +182,8 @@ static void assert_output_has(const char *const *texts)
     }
 }
 
-static void w_saves_every_takeaway_and_overwrites_no_file(void **state)
+static void w_saves_every_takeaway_and_overwrites_no_file(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
     assert_int_equal(chdir(data_copy.folder), 0);
     type(lab, "w");
@@ -208,9 +201,8 @@ static void w_saves_every_takeaway_and_overwrites_no_file(void **state)
                                        "\n## Redis 영속화\n", "\n- `appendfsync always`는", NULL});
 }
 
-static void plain_mode_offers_the_markdown_and_the_brief(void **state)
+static void plain_mode_offers_the_markdown_and_the_brief(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_with_progress(progress);
@@ -231,7 +223,7 @@ static void plain_mode_offers_the_markdown_and_the_brief(void **state)
 
 /* Each topic has its tour, its answer, both or neither seen. After a topic's takeaways, the path
  * leads to the nearest unfinished later topic, and only then back to one whose answer is unseen. */
-static void the_path_never_returns_to_a_skipped_tour(void **state)
+static void the_path_never_returns_to_a_skipped_tour(void **)
 {
     enum { END = -1 };
     static const struct {
@@ -239,7 +231,6 @@ static void the_path_never_returns_to_a_skipped_tour(void **state)
         int after, next;
     } cases[] = {{"ABBBBBB", 6, END}, {"BBABABB", 5, END}, {"BBBBBBA", 6, END}, {"A-BBBBB", 6, 1},
                  {"ABTB-BB", 6, 2},   {"-BBB-B-", 2, 4},   {"-BBBABB", 2, 4},   {"BA-BBBB", 3, 2}};
-    (void)state;
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);

@@ -31,10 +31,9 @@ static unsigned count_rows(const struct kind *kind, unsigned parameter)
     return count;
 }
 
-static void every_parameter_has_exactly_one_class(void **state)
+static void every_parameter_has_exactly_one_class(void **)
 {
     unsigned wrong = 0;
-    (void)state;
     for (unsigned id = KIND_NONE + 1; id < KIND_COUNT; id++)
         for (unsigned i = 0; i < catalog[id]->parameter_count; i++)
             if (count_rows(catalog[id], i) != 1) {
@@ -54,10 +53,9 @@ static bool parameter_exists(const char *kind, const char *name)
     return false;
 }
 
-static void every_classified_parameter_exists(void **state)
+static void every_classified_parameter_exists(void **)
 {
     char kind[NAME_BYTES], name[100];
-    (void)state;
     for (size_t i = 0; i < sizeof class_rows / sizeof *class_rows; i++)
         for (const char *kinds = class_rows[i].kinds; text_list_next(&kinds, kind, sizeof kind);)
             for (const char *names = class_rows[i].names;

@@ -40,9 +40,8 @@ static void submit_guess(struct lab *lab, const char *digit)
     assert_true(beliefs_shows_verdict(&lab->model));
 }
 
-static void a_verdict_waits_for_a_guess_and_for_its_figures(void **unused)
+static void a_verdict_waits_for_a_guess_and_for_its_figures(void **)
 {
-    (void)unused;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, STATELESS);
     type(lab, "w1");
@@ -65,9 +64,8 @@ static void a_verdict_waits_for_a_guess_and_for_its_figures(void **unused)
     close_lab(lab);
 }
 
-static void escape_and_back_return_from_the_run(void **unused)
+static void escape_and_back_return_from_the_run(void **)
 {
-    (void)unused;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, STATELESS);
     submit_guess(lab, "3");
@@ -114,9 +112,8 @@ static void home_resumes_after_a_restart_and_the_end_leads_to_the_path(void **st
     kill_lab(lab);
 }
 
-static void the_arrows_keep_each_beliefs_own_guess(void **unused)
+static void the_arrows_keep_each_beliefs_own_guess(void **)
 {
-    (void)unused;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct beliefs *list = beliefs_get_list(&lab->model);
     location_go(&lab->model, "#list=beliefs");
@@ -152,9 +149,8 @@ static void the_arrows_keep_each_beliefs_own_guess(void **unused)
     close_lab(lab);
 }
 
-static void a_run_shows_only_the_rows_that_its_belief_compares(void **unused)
+static void a_run_shows_only_the_rows_that_its_belief_compares(void **)
 {
-    (void)unused;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
     location_go(&lab->model, "#list=beliefs&step=blocking");
@@ -170,9 +166,8 @@ static void a_run_shows_only_the_rows_that_its_belief_compares(void **unused)
     close_lab(lab);
 }
 
-static void a_finger_can_guess_and_watch(void **unused)
+static void a_finger_can_guess_and_watch(void **)
 {
-    (void)unused;
     struct lab *lab = page_open(LANGUAGE_KO, 40, 28);
     location_go(&lab->model, "#list=beliefs");
     page_assert_nothing_cut(lab);
@@ -299,9 +294,8 @@ static void the_progress_file_follows_every_guess_and_every_new_round(void **sta
     kill_lab(lab);
 }
 
-static void plain_mode_takes_only_the_numbers_of_its_choices(void **unused)
+static void plain_mode_takes_only_the_numbers_of_its_choices(void **)
 {
-    (void)unused;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, "#list=beliefs");
     char *output = play_plain(lab, "0\n15\n12\n0\n4\n\nw\n");

@@ -39,9 +39,8 @@ static void assert_saved_design_passes(struct lab *lab)
     free(file);
 }
 
-static void a_new_user_solves_the_sessions_brief(void **state)
+static void a_new_user_solves_the_sessions_brief(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct progress *progress = open_good(&location);
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -100,9 +99,8 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     assert_int_equal(shell_run(line, output, sizeof output), 0);
 }
 
-static void fixed_components_stay_and_a_change_can_be_undone(void **state)
+static void fixed_components_stay_and_a_change_can_be_undone(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     const struct design *design = design_of(&lab->model);
@@ -130,9 +128,8 @@ static void fixed_components_stay_and_a_change_can_be_undone(void **state)
     close_lab(lab);
 }
 
-static void the_check_runs_in_slices_and_an_edit_ends_it(void **state)
+static void the_check_runs_in_slices_and_an_edit_ends_it(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct attempt *attempt = &design_of(&lab->model)->attempt;
     lab->model.slices = true;
@@ -151,9 +148,8 @@ static void the_check_runs_in_slices_and_an_edit_ends_it(void **state)
     close_lab(lab);
 }
 
-static void the_picture_and_the_cards_show_the_failed_trial(void **state)
+static void the_picture_and_the_cards_show_the_failed_trial(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     enter(lab);
@@ -168,9 +164,8 @@ static void the_picture_and_the_cards_show_the_failed_trial(void **state)
 }
 
 /* Checks each brief in both languages on the smallest screen. */
-static void all_requirements_are_visible(void **state)
+static void all_requirements_are_visible(void **)
 {
-    (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab((enum language)language);
         type(lab, "d");
@@ -210,9 +205,8 @@ static void assert_shows_every_process(struct lab *lab)
             assert_shows(lab, component->name);
 }
 
-static void the_picture_has_every_process_of_the_reference_designs(void **state)
+static void the_picture_has_every_process_of_the_reference_designs(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct design *design = design_of(&lab->model);
     type(lab, "d");
@@ -231,9 +225,8 @@ static void the_picture_has_every_process_of_the_reference_designs(void **state)
     close_lab(lab);
 }
 
-static void a_long_plan_is_shown_in_full(void **state)
+static void a_long_plan_is_shown_in_full(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 24, 80);
     type(lab, "d1");
@@ -248,9 +241,8 @@ static void a_long_plan_is_shown_in_full(void **state)
     close_lab(lab);
 }
 
-static void each_primary_has_its_own_replica_row(void **state)
+static void each_primary_has_its_own_replica_row(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "sale-database");
     add(lab, "Redis cache", "New host");
@@ -261,9 +253,8 @@ static void each_primary_has_its_own_replica_row(void **state)
     close_lab(lab);
 }
 
-static void edits_in_the_code_tab_change_the_design(void **state)
+static void edits_in_the_code_tab_change_the_design(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "first-come-coupons");
     assert_shows(lab, "Edit the code");
@@ -284,9 +275,8 @@ static void edits_in_the_code_tab_change_the_design(void **state)
     close_lab(lab);
 }
 
-static void a_typed_error_has_no_column(void **state)
+static void a_typed_error_has_no_column(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "orders-never-lost");
     type(lab, ":set orders appendonly=yes");
@@ -295,9 +285,8 @@ static void a_typed_error_has_no_column(void **state)
     close_lab(lab);
 }
 
-static void a_near_miss_is_shown_with_just_enough_digits(void **state)
+static void a_near_miss_is_shown_with_just_enough_digits(void **)
 {
-    (void)state;
     static char limit[] = "1s";
     const struct brief_requirement requirement = {.threshold = limit};
     struct brief_finding finding = {.known = true, .measured.unit = UNIT_DURATION};
@@ -313,9 +302,8 @@ static void a_near_miss_is_shown_with_just_enough_digits(void **state)
     }
 }
 
-static void sessions_follow_sentinel(void **state)
+static void sessions_follow_sentinel(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     add(lab, "Redis for sessions", "New host");
@@ -324,9 +312,8 @@ static void sessions_follow_sentinel(void **state)
     close_lab(lab);
 }
 
-static void a_server_keeps_the_size_of_its_host(void **state)
+static void a_server_keeps_the_size_of_its_host(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "chat-50000");
     menu_run(lab, "a", "Another web server");

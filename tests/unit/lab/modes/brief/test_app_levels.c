@@ -32,9 +32,8 @@ static struct lab *open_levels(struct progress *progress)
     return lab;
 }
 
-static void a_learner_passes_a_level_and_finds_it_after_a_kill(void **state)
+static void a_learner_passes_a_level_and_finds_it_after_a_kill(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_levels(progress);
@@ -70,9 +69,8 @@ static void a_learner_passes_a_level_and_finds_it_after_a_kill(void **state)
     place_remove(&place);
 }
 
-static void a_design_over_budget_runs_but_does_not_pass(void **state)
+static void a_design_over_budget_runs_but_does_not_pass(void **)
 {
-    (void)state;
     struct lab *lab = open_levels(NULL);
     location_go(&lab->model, "#grow-a-chat&level=2&changes=sockets,threads,bigger,second,bus,aof,"
                              "autostart");
@@ -85,9 +83,8 @@ static void a_design_over_budget_runs_but_does_not_pass(void **state)
 }
 
 /* The main loop interleaves the replay with the verification, which may then replace its run. */
-static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void **state)
+static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void **)
 {
-    (void)state;
     struct lab *lab = open_levels(NULL);
     const struct attempt *attempt = &design_of(&lab->model)->attempt;
     location_go(&lab->model, "#grow-a-chat&level=3&changes=sockets,threads,aof,twin,bus,fetch");
@@ -114,9 +111,8 @@ static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void 
     close_lab(lab);
 }
 
-static void the_picture_shows_who_is_stranded(void **state)
+static void the_picture_shows_who_is_stranded(void **)
 {
-    (void)state;
     struct lab *lab = open_levels(NULL);
     location_go(&lab->model, LEVEL_4);
     type(lab, "e2");
@@ -128,9 +124,8 @@ static void the_picture_shows_who_is_stranded(void **state)
     close_lab(lab);
 }
 
-static void a_link_leaves_the_stored_design_alone(void **state)
+static void a_link_leaves_the_stored_design_alone(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_levels(progress);
@@ -153,9 +148,8 @@ static void a_link_leaves_the_stored_design_alone(void **state)
     place_remove(&place);
 }
 
-static void plain_mode_plays_a_level_and_keeps_the_numbers_of_briefs(void **state)
+static void plain_mode_plays_a_level_and_keeps_the_numbers_of_briefs(void **)
 {
-    (void)state;
     static char output[32768];
     struct where place = place_make();
     const char *const expected[] = {"234 users cannot connect", "Turn on \"Raise nginx's",

@@ -99,9 +99,8 @@ static void check_menus(struct lab *lab)
         }
 }
 
-static void no_row_is_refused(void **state)
+static void no_row_is_refused(void **)
 {
-    (void)state;
     for_each_brief(check_menus);
 }
 
@@ -329,9 +328,8 @@ static void check_passing_designs(struct lab *lab)
     }
 }
 
-static void the_menus_build_every_passing_design(void **state)
+static void the_menus_build_every_passing_design(void **)
 {
-    (void)state;
     for_each_brief(check_passing_designs);
 }
 

@@ -49,9 +49,8 @@ static struct lab *play_design(const char *changes)
     return lab;
 }
 
-static void three_failovers_share_a_label_on_a_narrow_screen(void **state)
+static void three_failovers_share_a_label_on_a_narrow_screen(void **)
 {
-    (void)state;
     struct lab *lab = play_design("fix");
     assert_shows(lab, "✓ nginx failover   ✓ Redis failover   ✓ MySQL failover");
     page_resize(lab, 80, 24);
@@ -61,9 +60,8 @@ static void three_failovers_share_a_label_on_a_narrow_screen(void **state)
     close_lab(lab);
 }
 
-static void only_the_failovers_that_have_happened_are_named(void **state)
+static void only_the_failovers_that_have_happened_are_named(void **)
 {
-    (void)state;
     struct lab *lab = play_design("other");
     page_resize(lab, 80, 24);
     assert_shows(lab, "✓ nginx failover");

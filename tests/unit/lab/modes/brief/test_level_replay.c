@@ -25,9 +25,8 @@ static void play_without_verifying(struct lab *lab)
     }
 }
 
-static void the_replay_waits_before_its_fault_and_then_plays_the_failure(void **state)
+static void the_replay_waits_before_its_fault_and_then_plays_the_failure(void **)
 {
-    (void)state;
     struct lab *lab = start_sliced_run("#" PATH_BRIEF_ID "&level=3&changes=fix2,fix3");
     const struct attempt *attempt = &design_of(&lab->model)->attempt;
     play_without_verifying(lab);
@@ -54,9 +53,8 @@ static void the_replay_waits_before_its_fault_and_then_plays_the_failure(void **
     close_lab(lab);
 }
 
-static void the_replay_can_be_skipped_paused_and_played_again(void **state)
+static void the_replay_can_be_skipped_paused_and_played_again(void **)
 {
-    (void)state;
     struct lab *lab = start_sliced_run("#" PATH_BRIEF_ID "&level=3&changes=fix1,fix2,fix3");
     press_keys(lab, KEYS_MAIN_BUTTON);
     page_wait(lab, 4 * FRAME_NS);
@@ -82,9 +80,8 @@ static void the_replay_can_be_skipped_paused_and_played_again(void **state)
     close_lab(lab);
 }
 
-static void a_pass_shows_the_test_that_failed_last_time(void **state)
+static void a_pass_shows_the_test_that_failed_last_time(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, 42);
     location_go(&lab->model, "#" PATH_BRIEF_ID "&level=3&changes=fix2,fix3");
     assert_false(run_design(lab));
@@ -95,14 +92,13 @@ static void a_pass_shows_the_test_that_failed_last_time(void **state)
     close_lab(lab);
 }
 
-static void a_phones_menu_has_only_the_keys_that_work(void **state)
+static void a_phones_menu_has_only_the_keys_that_work(void **)
 {
     static const char *const steps[][2] = {{"", "e d y ] L "},
                                            {"e1", "u d y ] L "},
                                            {KEYS_ENTER, "Space e d y ] L "},
                                            {KEYS_ENTER, "u T d y ] L "},
                                            {"]]]", "e d y [ L "}};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, 42);
     open_stored_level(lab);
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
@@ -118,9 +114,8 @@ static void a_phones_menu_has_only_the_keys_that_work(void **state)
     close_lab(lab);
 }
 
-static void a_design_that_cannot_be_stored_stays_open_with_a_warning(void **state)
+static void a_design_that_cannot_be_stored_stays_open_with_a_warning(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     const struct design *design = open_stored_level(lab);
@@ -135,9 +130,8 @@ static void a_design_that_cannot_be_stored_stays_open_with_a_warning(void **stat
     place_remove(&place);
 }
 
-static void plain_mode_opens_only_levels_that_exist(void **state)
+static void plain_mode_opens_only_levels_that_exist(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct design *design = open_stored_level(lab);
     ASSERT_PLAIN_PRINTS(lab, "level 5\nlevel 0\nlevel 4\n", "Type a level from 1 to 4.",
@@ -146,7 +140,7 @@ static void plain_mode_opens_only_levels_that_exist(void **state)
     close_lab(lab);
 }
 
-static void the_command_reports_each_test_as_json(void **state)
+static void the_command_reports_each_test_as_json(void **)
 {
     static const char *const parts[] = {
         "\"level\":2,\"passed\":false,",
@@ -158,7 +152,6 @@ static void the_command_reports_each_test_as_json(void **state)
         "{\"text\":\"Kept 1\",\"passed\":false,",
         "\"component\":\"cache1\""};
     char output[8192];
-    (void)state;
     assert_int_equal(shell_run("\"$OUTAGE_PROGRAM\" brief " PATH_BRIEF_ID
                                " --level 2 --changes fix2 --json --lang en",
                                output, sizeof output),
@@ -175,9 +168,8 @@ static void assert_screen(struct lab *lab, const char *name)
     assert_golden_canvas(&lab->canvas, name);
 }
 
-static void each_stage_of_a_level_has_its_screen(void **state)
+static void each_stage_of_a_level_has_its_screen(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     location_go(&lab->model, "#" PATH_BRIEF_ID "&level=4&changes=fix1,fix2,fix3,a4");
     assert_screen(lab, "level-story");
@@ -199,10 +191,9 @@ static void each_stage_of_a_level_has_its_screen(void **state)
     close_lab(lab);
 }
 
-static void the_command_lists_only_the_failures_of_earlier_levels(void **state)
+static void the_command_lists_only_the_failures_of_earlier_levels(void **)
 {
     char output[8192];
-    (void)state;
     assert_int_equal(shell_run("\"$OUTAGE_PROGRAM\" brief " PATH_BRIEF_ID
                                " --level 3 --changes fix2,fix3 --lang en",
                                output, sizeof output),

@@ -32,9 +32,8 @@ static bool has_traffic(const struct lab *lab, const char *from, const char *to)
     return bands_has_traffic(snapshot, look_part(snapshot, from), look_part(snapshot, to));
 }
 
-static void tests_keep_their_own_previous_figures_and_their_scale(void **state)
+static void tests_keep_their_own_previous_figures_and_their_scale(void **)
 {
-    (void)state;
     struct lab *lab = run_link("#grow-a-chat&level=2&changes=sockets,threads");
     const int64_t top = find_first_card_top(lab);
     assert_true(top >= 500);
@@ -62,9 +61,8 @@ static void tests_keep_their_own_previous_figures_and_their_scale(void **state)
 }
 
 /* After the power cut, every user is on chat-b, whose four threads cannot keep up. */
-static void dots_follow_the_users_and_the_cause_leads_to_its_level(void **state)
+static void dots_follow_the_users_and_the_cause_leads_to_its_level(void **)
 {
-    (void)state;
     struct lab *lab = run_link("#grow-a-chat&level=2&changes=bus,sockets,second,aof,autostart");
     assert_shows(lab, "× chat-b ");
     assert_shows(lab, "4 of 4 threads busy");
@@ -126,9 +124,8 @@ static int64_t assert_draws_stranded_users(struct lab *lab, uint64_t second)
 
 #define LEVEL_4 "#grow-a-chat&level=4&changes=sockets,threads,aof,autostart,bus,fetch,"
 
-static void stranded_users_stay_on_the_dead_host_until_they_notice(void **state)
+static void stranded_users_stay_on_the_dead_host_until_they_notice(void **)
 {
-    (void)state;
     struct lab *lab = run_link(LEVEL_4 "second,move,heartbeat");
     assert_int_equal(assert_draws_stranded_users(lab, 10), 0);
     assert_int_equal(assert_draws_stranded_users(lab, 20), 500);
@@ -147,9 +144,8 @@ static void stranded_users_stay_on_the_dead_host_until_they_notice(void **state)
     close_lab(lab);
 }
 
-static void stranded_users_are_drawn_where_their_connections_end(void **state)
+static void stranded_users_are_drawn_where_their_connections_end(void **)
 {
-    (void)state;
     struct lab *lab = run_link(LEVEL_4 "twin,move");
     assert_int_equal(assert_draws_stranded_users(lab, 20), 1000);
     assert_shows(lab, "chat-a 500 users ■■■■■ think");
@@ -168,9 +164,8 @@ static void stranded_users_are_drawn_where_their_connections_end(void **state)
     close_lab(lab);
 }
 
-static void enter_does_not_repeat_a_design_that_has_just_failed(void **state)
+static void enter_does_not_repeat_a_design_that_has_just_failed(void **)
 {
-    (void)state;
     struct lab *lab = run_link("#grow-a-chat&level=1&changes=");
     const struct design *design = design_of(&lab->model);
     assert_shows(lab, "refuses 234 users");
@@ -200,9 +195,8 @@ static void assert_row_has(struct lab *lab, const char *label, const char *text)
 }
 
 /* A second server without Pub/Sub restarts well, but fails the tests of the earlier levels. */
-static void an_earlier_levels_failure_gets_its_own_row(void **state)
+static void an_earlier_levels_failure_gets_its_own_row(void **)
 {
-    (void)state;
     struct lab *lab =
         run_link("#grow-a-chat&level=3&changes=sockets,threads,aof,autostart,twin,fetch");
     assert_shows(lab, "✓ Rolling restart");
@@ -225,14 +219,13 @@ static void an_earlier_levels_failure_gets_its_own_row(void **state)
     close_lab(lab);
 }
 
-static void a_large_design_shows_its_hosts_changes_and_prices(void **state)
+static void a_large_design_shows_its_hosts_changes_and_prices(void **)
 {
     static const struct {
         int columns, rows;
         const char *name;
     } sizes[] = {
         {120, 40, "level-design-wide"}, {80, 24, "level-design"}, {40, 42, "level-design-phone"}};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, "#grow-a-chat&level=5&changes=sockets,threads,aof,autostart,bus,fetch,"
                              "second,move,heartbeat,standby,sentinel");

@@ -54,9 +54,8 @@ static void assert_golden_screen(struct lab *lab, int rows, int columns, const c
     assert_golden_canvas(&lab->canvas, name);
 }
 
-static void every_list_fits_beside_the_largest_design(void **state)
+static void every_list_fits_beside_the_largest_design(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct design *design = open_stored_level(lab);
     for (int level = 1; level <= 6; level++, type(lab, "]"))
@@ -83,9 +82,8 @@ static void every_list_fits_beside_the_largest_design(void **state)
     close_lab(lab);
 }
 
-static void a_failed_host_shows_its_culprit_and_then_its_failovers(void **state)
+static void a_failed_host_shows_its_culprit_and_then_its_failovers(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, WITHOUT_MYSQL_REPLICA);
     assert_false(run_design(lab));
@@ -123,9 +121,8 @@ static const char *get_played_title(const struct lab *lab)
 }
 
 /* An alert without a delay passes the first two tests of level 6, but not the third. */
-static void the_test_that_failed_last_plays_first_after_a_pass(void **state)
+static void the_test_that_failed_last_plays_first_after_a_pass(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_stored_level(lab);
     type(lab, "]]]]]");
@@ -145,9 +142,8 @@ static void the_test_that_failed_last_plays_first_after_a_pass(void **state)
     close_lab(lab);
 }
 
-static void tab_first_lists_the_level_that_has_the_remedy(void **state)
+static void tab_first_lists_the_level_that_has_the_remedy(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct level_progress *levels = &design_of(&lab->model)->levels;
     location_go(&lab->model, "#grow-a-chat&level=3&changes=threads,aof,autostart,twin,bus,fetch");
@@ -160,9 +156,8 @@ static void tab_first_lists_the_level_that_has_the_remedy(void **state)
     close_lab(lab);
 }
 
-static void a_finger_reaches_every_test_and_every_brief(void **state)
+static void a_finger_reaches_every_test_and_every_brief(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "d");
     for (int rows = 28; rows <= 44; rows += 16) {
@@ -181,9 +176,8 @@ static void a_finger_reaches_every_test_and_every_brief(void **state)
     close_lab(lab);
 }
 
-static void the_ending_offers_a_summary_and_the_sandbox(void **state)
+static void the_ending_offers_a_summary_and_the_sandbox(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     struct progress *progress = lab->model.progress;

@@ -21,9 +21,8 @@ static void pass_level(struct lab *lab, const char *toggled)
     assert_int_equal(design_of(&lab->model)->stage, STAGE_REVIEW);
 }
 
-static void passing_again_keeps_the_next_design(void **state)
+static void passing_again_keeps_the_next_design(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     open_stored_level(lab);
@@ -42,9 +41,8 @@ static void passing_again_keeps_the_next_design(void **state)
     place_remove(&place);
 }
 
-static void two_windows_keep_each_others_levels(void **state)
+static void two_windows_keep_each_others_levels(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *first = start_program(&place), *second = start_program(&place);
     open_stored_level(first);
@@ -62,9 +60,8 @@ static void two_windows_keep_each_others_levels(void **state)
     place_remove(&place);
 }
 
-static void a_second_window_does_not_replace_a_draft(void **state)
+static void a_second_window_does_not_replace_a_draft(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *first = start_program(&place), *second = start_program(&place);
     open_stored_level(first);
@@ -84,9 +81,8 @@ static void a_second_window_does_not_replace_a_draft(void **state)
     place_remove(&place);
 }
 
-static void a_pass_and_its_hints_survive_a_kill(void **state)
+static void a_pass_and_its_hints_survive_a_kill(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     assert_false(path_read_levels(&lab->model).is_started);
@@ -119,9 +115,8 @@ static void a_pass_and_its_hints_survive_a_kill(void **state)
 }
 
 /* This user of 0.14.0 passed level 1, and then skipped level 2 after one change. */
-static void the_passes_of_0_14_0_get_their_ticks(void **state)
+static void the_passes_of_0_14_0_get_their_ticks(void **)
 {
-    (void)state;
     static const char *const scripts[] = {"level 1\n1 fix1\n", "level 1\n1 fix1\n2 fix1\n",
                                           "level 2\n1 fix1\n2 fix1,a2\n",
                                           "level 3\n1 fix1\n2 fix1,a2\n3 fix1,fix2,a3\n"};
@@ -177,19 +172,17 @@ static void assert_marks(const char *marks)
     place_remove(&place);
 }
 
-static void each_mark_is_on_its_own_level(void **state)
+static void each_mark_is_on_its_own_level(void **)
 {
-    (void)state;
     assert_marks("HPPP");
     assert_marks("PHP-");
     assert_marks("hP-H");
     assert_marks("-PhP");
 }
 
-static void each_listed_brief_has_its_own_status(void **state)
+static void each_listed_brief_has_its_own_status(void **)
 {
     char output[1];
-    (void)state;
     assert_int_equal(shell_run("cd \"$OUTAGE_SOURCE/briefs\" && cp -r notifications sale-database "
                                "shop-sessions \"$OUTAGE_DATA/briefs\"",
                                output, sizeof output),
@@ -225,9 +218,8 @@ static void each_listed_brief_has_its_own_status(void **state)
     place_remove(&place);
 }
 
-static void a_reload_returns_to_a_failed_run(void **state)
+static void a_reload_returns_to_a_failed_run(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     char address[LINE_BYTES];

@@ -27,10 +27,9 @@ static uint64_t run_until_restart(struct lab *lab)
     return previous_ns;
 }
 
-static void test_each_lesson_plays_in_a_small_frame(void **state)
+static void test_each_lesson_plays_in_a_small_frame(void **)
 {
     char link[32];
-    (void)state;
     for (unsigned number = 1; number <= 14; number++) {
         snprintf(link, sizeof link, "#%u&embed", number);
         struct lab *lab = embedded(link);
@@ -45,10 +44,9 @@ static void test_each_lesson_plays_in_a_small_frame(void **state)
     }
 }
 
-static void test_a_lesson_pauses_and_restarts(void **state)
+static void test_a_lesson_pauses_and_restarts(void **)
 {
     struct lab *lab = embedded("#handshake&embed");
-    (void)state;
     run_frames(lab, SECOND_NS);
     type(lab, " 1:?");
     assert_false(update_wants_frames(&lab->model));
@@ -59,12 +57,11 @@ static void test_a_lesson_pauses_and_restarts(void **state)
     close_lab(lab);
 }
 
-static void test_a_shared_run_repeats_its_actions(void **state)
+static void test_a_shared_run_repeats_its_actions(void **)
 {
     static const char lines[] = "made-with 0.1.0 end 2s\nmachine a\nadd store cache on a\n"
                                 "add client orders on a to=cache rate=5/s\nact 2s 0 kill cache\n";
     char link[400], *encoded = link_pack(lines, strlen(lines));
-    (void)state;
     snprintf(link, sizeof link, "#run=%s&embed", encoded);
     free(encoded);
     struct lab *lab = embedded(link);
@@ -77,12 +74,11 @@ static void test_a_shared_run_repeats_its_actions(void **state)
     close_lab(lab);
 }
 
-static void test_an_error_is_shown_in_the_frame(void **state)
+static void test_an_error_is_shown_in_the_frame(void **)
 {
     static const char *const rows[][2] = {{"#conections&embed", "#connections?"},
                                           {"#run=y00s&embed", "truncated"},
                                           {"#no-login&embed", "incident"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = embedded(rows[i][0]);
         type(lab, "  ");

@@ -8,9 +8,8 @@
 
 /* --- Free play -------------------------------------------------------------------------------- */
 
-static void free_play_starts_after_the_warm_up_and_follows_the_keys(void **state)
+static void free_play_starts_after_the_warm_up_and_follows_the_keys(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP);
     assert_clock("2000 playing");
     tiny_press(">");
@@ -26,9 +25,8 @@ static void free_play_starts_after_the_warm_up_and_follows_the_keys(void **state
     assert_false(explore_can_undo(tiny.model));
 }
 
-static void the_clock_waits_behind_the_help_and_the_menu(void **state)
+static void the_clock_waits_behind_the_help_and_the_menu(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "speed x1\n");
     for (const char *key = "?M"; *key; key++) {
         tiny_press((char[]){*key, 0});
@@ -48,9 +46,8 @@ static void the_clock_waits_behind_the_help_and_the_menu(void **state)
     assert_false(update_wants_frames(tiny.model));
 }
 
-static void a_link_plays_from_a_second_before_its_fault_to_the_result(void **state)
+static void a_link_plays_from_a_second_before_its_fault_to_the_result(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "speed x2\n", "x@3s");
     assert_clock("1000 to the result");
     assert_int_equal(tiny.player->pace.sweep_to_ns, 3 * SECOND_NS);
@@ -62,9 +59,8 @@ static void a_link_plays_from_a_second_before_its_fault_to_the_result(void **sta
     assert_clock("1000 playing");
 }
 
-static void another_row_keeps_the_moment(void **state)
+static void another_row_keeps_the_moment(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP, "x@2s @3s");
     assert_plan("x@2s");
     tiny_press("Down");
@@ -77,9 +73,8 @@ static void another_row_keeps_the_moment(void **state)
     assert_clock("3500 paused");
 }
 
-static void another_row_plays_on_to_its_own_later_result(void **state)
+static void another_row_plays_on_to_its_own_later_result(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE "settle 3s when=disk:aof\n", "x@2s");
     skip_to_result();
     tiny_send_key("->");
@@ -92,9 +87,8 @@ static void another_row_plays_on_to_its_own_later_result(void **state)
     assert_clock("3000 paused");
 }
 
-static void a_fault_in_the_past_replaces_the_later_ones_until_undo(void **state)
+static void a_fault_in_the_past_replaces_the_later_ones_until_undo(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT, "n@1s x@3s @2s");
     assert_plan("n@1s");
     tiny_seek(3000);
@@ -109,18 +103,16 @@ static void a_fault_in_the_past_replaces_the_later_ones_until_undo(void **state)
     assert_clock("1500 paused");
 }
 
-static void a_fault_comes_at_the_next_tenth_of_a_second(void **state)
+static void a_fault_comes_at_the_next_tenth_of_a_second(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, "@1234ms");
     tiny_press("x");
     assert_plan("x@1.3s");
     assert_clock("1300 playing");
 }
 
-static void a_fault_during_a_skip_comes_at_the_shown_moment(void **state)
+static void a_fault_during_a_skip_comes_at_the_shown_moment(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT);
     tiny_press("x");
     tiny_send_key("Enter");
@@ -130,9 +122,8 @@ static void a_fault_during_a_skip_comes_at_the_shown_moment(void **state)
     assert_clock("2000 playing");
 }
 
-static void starting_over_keeps_the_settings_and_can_be_undone(void **state)
+static void starting_over_keeps_the_settings_and_can_be_undone(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP, "disk=aof x@1s @3s");
     tiny_press("R");
     assert_plan("disk=aof");
@@ -142,9 +133,8 @@ static void starting_over_keeps_the_settings_and_can_be_undone(void **state)
     assert_clock("3000 playing");
 }
 
-static void undo_forgets_the_oldest_of_more_than_64_steps(void **state)
+static void undo_forgets_the_oldest_of_more_than_64_steps(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, .skips_first_frame = true);
     struct explore_position position = tiny.explore->position;
     for (position.scene_number = 1; position.scene_number <= 66; position.scene_number++)
@@ -155,17 +145,15 @@ static void undo_forgets_the_oldest_of_more_than_64_steps(void **state)
     }
 }
 
-static void space_restarts_a_run_that_has_failed(void **state)
+static void space_restarts_a_run_that_has_failed(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_BROKEN, "build=bad @3s");
     tiny_send_key("Space");
     assert_clock("2000 playing");
 }
 
-static void a_run_without_faults_to_trigger_pauses_at_its_result(void **state)
+static void a_run_without_faults_to_trigger_pauses_at_its_result(void **)
 {
-    (void)state;
     tiny_open(TINY_WORLD TINY_DISK TINY_LOST WITH_ENDING);
     assert_clock("2000 to the result");
     tiny_press("Down");
@@ -182,9 +170,8 @@ static void a_run_without_faults_to_trigger_pauses_at_its_result(void **state)
     assert_clock("2900 to the result");
 }
 
-static void other_runs_play_on(void **state)
+static void other_runs_play_on(void **)
 {
-    (void)state;
     tiny_open(TINY_WORLD ONE_ROW TINY_LOST, .skips_first_frame = true);
     assert_clock("2000 playing");
     tiny_open(SOLO_SHOP WITH_ENDING, .skips_first_frame = true);
@@ -193,18 +180,16 @@ static void other_runs_play_on(void **state)
     assert_clock("2000 playing");
 }
 
-static void starting_over_rewinds_even_before_the_first_fault(void **state)
+static void starting_over_rewinds_even_before_the_first_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, "x@5s");
     tiny_seek(3000);
     tiny_press("R");
     assert_clock("2000 playing");
 }
 
-static void a_scene_with_another_fault_starts_before_that_fault(void **state)
+static void a_scene_with_another_fault_starts_before_that_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT "speed x1\n"
                                  "scene mode \"Cut\" n@2s\n",
               "x@1s @3s");
@@ -212,16 +197,14 @@ static void a_scene_with_another_fault_starts_before_that_fault(void **state)
     assert_clock("1000 playing");
 }
 
-static void a_long_settle_does_not_delay_the_start_of_free_play(void **state)
+static void a_long_settle_does_not_delay_the_start_of_free_play(void **)
 {
-    (void)state;
     tiny_open(STEADY_SHOP "speed x1\n", .skips_first_frame = true);
     assert_clock("1000 playing");
 }
 
-static void only_a_clock_that_was_heading_for_a_result_pauses_in_another_row(void **state)
+static void only_a_clock_that_was_heading_for_a_result_pauses_in_another_row(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP, "x@2s");
     tiny_press("Space Down");
     assert_false(tiny.player->is_playing);
@@ -236,24 +219,21 @@ static void only_a_clock_that_was_heading_for_a_result_pauses_in_another_row(voi
 
 /* --- Clips ------------------------------------------------------------------------------------ */
 
-static void a_clip_without_requests_lasts_until_it_has_settled(void **state)
+static void a_clip_without_requests_lasts_until_it_has_settled(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE "set visitor count=0\n");
     assert_int_equal(tiny.player->clip_ns, SECOND_NS);
 }
 
-static void a_finished_clip_still_takes_a_fault(void **state)
+static void a_finished_clip_still_takes_a_fault(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "@1s");
     tiny_press("x");
     assert_plan("x@0s");
 }
 
-static void a_clip_restarts_for_another_row_and_remembers_the_previous_length(void **state)
+static void a_clip_restarts_for_another_row_and_remembers_the_previous_length(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE "warm-up 100ms\n");
     assert_clock("0 to the result");
     assert_int_equal(tiny.player->clip_ns / (10 * MS_NS), 30);
@@ -273,9 +253,8 @@ static void a_clip_restarts_for_another_row_and_remembers_the_previous_length(vo
     assert_int_equal(tiny.player->clip_ns / (10 * MS_NS), 30);
 }
 
-static void a_fault_after_the_last_request_opens_the_replay(void **state)
+static void a_fault_after_the_last_request_opens_the_replay(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "@123ms");
     tiny_press("x");
     assert_plan("x@0.123s");
@@ -291,9 +270,8 @@ static void a_fault_after_the_last_request_opens_the_replay(void **state)
     assert_int_equal(tiny.player->clip_ns / (100 * MS_NS), 2);
 }
 
-static void a_tab_with_another_kind_of_picture_restarts_the_clock(void **state)
+static void a_tab_with_another_kind_of_picture_restarts_the_clock(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE ONE_ROW "view map tab=mode\n", "@200ms");
     tiny_press("->");
     assert_clock("0 playing");
@@ -303,9 +281,8 @@ static void a_tab_with_another_kind_of_picture_restarts_the_clock(void **state)
     assert_clock("0 to the result");
 }
 
-static void a_clip_ignores_the_moment_of_a_stop(void **state)
+static void a_clip_ignores_the_moment_of_a_stop(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE "tour start t\n"
                         "tour stop \"{visitor.acked} are served.\" moment=200ms\n"
                         "tour button \"Off\" reuse=off\n"
@@ -318,9 +295,8 @@ static void a_clip_ignores_the_moment_of_a_stop(void **state)
 
 /* --- Tours ------------------------------------------------------------------------------------ */
 
-static void a_tour_plays_on_to_a_fault_and_rewinds_for_another_value(void **state)
+static void a_tour_plays_on_to_a_fault_and_rewinds_for_another_value(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "speed x1\n" WITH_TOUR, .starts_tour = true);
     assert_clock("2000 to 3000");
     assert_int_equal(tiny.player->pace.sweep_to_ns, 3 * SECOND_NS);
@@ -336,9 +312,8 @@ static void a_tour_plays_on_to_a_fault_and_rewinds_for_another_value(void **stat
     assert_clock("5000 paused");
 }
 
-static void a_tour_rewinds_to_a_fault_that_the_clock_has_passed(void **state)
+static void a_tour_rewinds_to_a_fault_that_the_clock_has_passed(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "speed x1\n" WITH_TOUR, .starts_tour = true);
     tiny_seek(3100);
     tiny_press("Space");
@@ -347,9 +322,8 @@ static void a_tour_rewinds_to_a_fault_that_the_clock_has_passed(void **state)
     assert_clock("2000 to the result");
 }
 
-static void a_row_chosen_by_hand_keeps_the_clock_at_the_next_stop(void **state)
+static void a_row_chosen_by_hand_keeps_the_clock_at_the_next_stop(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .starts_tour = true);
     tiny_press("Enter");
     tiny_seek(4000);
@@ -358,9 +332,8 @@ static void a_row_chosen_by_hand_keeps_the_clock_at_the_next_stop(void **state)
     assert_clock("4000 to the result");
 }
 
-static void a_steady_stop_with_figures_plays_only_its_last_four_seconds(void **state)
+static void a_steady_stop_with_figures_plays_only_its_last_four_seconds(void **)
 {
-    (void)state;
     tiny_open(STEADY_SHOP "speed x1\n"
                           "tour start t\n"
                           "tour stop \"Hello.\"\n"
@@ -375,9 +348,8 @@ static void a_steady_stop_with_figures_plays_only_its_last_four_seconds(void **s
     assert_clock("2000 playing");
 }
 
-static void a_stop_with_an_outcome_plays_from_the_warm_up(void **state)
+static void a_stop_with_an_outcome_plays_from_the_warm_up(void **)
 {
-    (void)state;
     tiny_open(STEADY_SHOP WITH_ENDING "speed x1\n"
                                       "tour start t\n"
                                       "tour stop \"Hello.\" moment=2s\n"
@@ -397,9 +369,8 @@ static void a_stop_with_an_outcome_plays_from_the_warm_up(void **state)
     assert_main_button("Skip to the result");
 }
 
-static void stops_of_one_run_continue_or_rewind_to_their_moments(void **state)
+static void stops_of_one_run_continue_or_rewind_to_their_moments(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "speed x1\n"
                         "tour start t x@2s\n"
                         "tour stop \"One.\" moment=2500ms\n"
@@ -416,9 +387,8 @@ static void stops_of_one_run_continue_or_rewind_to_their_moments(void **state)
     assert_clock("1000 to 2900");
 }
 
-static void returning_to_the_row_of_a_steady_stop_pauses_there_again(void **state)
+static void returning_to_the_row_of_a_steady_stop_pauses_there_again(void **)
 {
-    (void)state;
     tiny_open(STEADY_SHOP "tour start t\n"
                           "tour stop \"Hello.\"\n"
                           "tour button \"AOF\" disk=aof\n"
@@ -435,9 +405,8 @@ static void returning_to_the_row_of_a_steady_stop_pauses_there_again(void **stat
 
 /* --- Fixes and answers ------------------------------------------------------------------------ */
 
-static void the_clock_cannot_pass_the_end_of_a_comparison(void **state)
+static void the_clock_cannot_pass_the_end_of_a_comparison(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "speed x1\n" WITH_TROUBLE);
     tiny_press("F");
     assert_clock("2000 to 3000");
@@ -459,9 +428,8 @@ static void the_clock_cannot_pass_the_end_of_a_comparison(void **state)
     assert_plan("x@2s nothing@3s");
 }
 
-static void a_skip_after_the_moment_of_a_story_does_not_rewind(void **state)
+static void a_skip_after_the_moment_of_a_story_does_not_rewind(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE "at 3200ms start cache\n");
     tiny_press("F");
     tiny_seek(3500);
@@ -469,9 +437,8 @@ static void a_skip_after_the_moment_of_a_story_does_not_rewind(void **state)
     assert_clock("4000 playing");
 }
 
-static void a_link_into_a_comparison_pauses_at_its_end(void **state)
+static void a_link_into_a_comparison_pauses_at_its_end(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@2s start@3s @4s fixes");
     tiny_press("Space");
     assert_true(explore_can_undo(tiny.model));
@@ -480,9 +447,8 @@ static void a_link_into_a_comparison_pauses_at_its_end(void **state)
     assert_clock("4000 to 6000");
 }
 
-static void the_clock_waits_behind_the_answer_and_pauses_at_a_watched_figure(void **state)
+static void the_clock_waits_behind_the_answer_and_pauses_at_a_watched_figure(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "speed x1\n" WITH_ANSWER);
     tiny_send_key("]");
     assert_true(update_wants_frames(tiny.model));

@@ -36,24 +36,21 @@ static json_int_t get_metric(json_t *table, size_t row, const char *metric)
 
 /* --- Tables ----------------------------------------------------------------------------------- */
 
-static void without_a_name_it_lists_the_experiments(void **state)
+static void without_a_name_it_lists_the_experiments(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore | cut -d' ' -f1 | head -2 | xargs"), 0);
     assert_string_equal(output, "persistence replication\n");
 }
 
-static void a_replaced_default_is_not_called_the_default(void **state)
+static void a_replaced_default_is_not_called_the_default(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("$O explore persistence persistence=rdb changes=10000 p@1s --compare every"), 0);
     assert_non_null(strstr(output, "* Overridden"));
 }
 
-static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
+static void a_json_row_has_a_script_that_reproduces_its_metrics(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore persistence persistence=rdb p@88.4s --compare every --json"),
                      0);
     json_t *table = document(), *row = json_array_get(json_object_get(table, "rows"), 0);
@@ -67,18 +64,16 @@ static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
     json_decref(table);
 }
 
-static void a_lesson_names_its_experiment_and_the_first_setting_is_compared(void **state)
+static void a_lesson_names_its_experiment_and_the_first_setting_is_compared(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore 7 --compare | tr -s ' '"), 0);
     assert_string_equal(
         output, " Keep-alive Total time Handshakes\n* Off 1.5 s 5\n Default client 701 ms 1\n "
                 "15 s idle limit 701 ms 1\n On, with the header 701 ms 1\n");
 }
 
-static void execution_orders_include_the_data_for_a_replay(void **state)
+static void execution_orders_include_the_data_for_a_replay(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore phantom-read database=postgres --orders | head -c 3000"), 0);
     assert_output_contains(
         "\"orders\":{\"database\":\"postgres\",\"isolation\":\"read-uncommitted\","
@@ -90,9 +85,8 @@ static void execution_orders_include_the_data_for_a_replay(void **state)
     assert_output_contains("\"data\":{\"rows\":{\"orders\":[[1,1],[2,1],[3,1]]},\"keys\":{}}");
 }
 
-static void a_wrong_argument_names_the_valid_ones(void **state)
+static void a_wrong_argument_names_the_valid_ones(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore spof server=two --json 2>&1"), 2);
     assert_output_contains("the settings are servers, balancers, caches");
     assert_int_equal(sh("$O explore spof $(seq -f 1@%%gs 25) --json 2>&1"), 2);
@@ -100,9 +94,8 @@ static void a_wrong_argument_names_the_valid_ones(void **state)
     assert_int_equal(sh("$O explore keep-alive --json > /dev/full 2>&1"), 2);
 }
 
-static void plain_mode_offers_the_tour_and_the_table(void **state)
+static void plain_mode_offers_the_tour_and_the_table(void **)
 {
-    (void)state;
     assert_int_equal(sh("printf '\\n\\ndisk=slow\\n' | $O 1 --plain | tr -s ' '"), 0);
     assert_output_contains("Enter: Cut the power\n");
     assert_output_contains(" None all data - 0 B\n* RDB 2,119 462 ms 189 MB\n AOF ? ? ?\n");
@@ -113,9 +106,8 @@ static void plain_mode_offers_the_tour_and_the_table(void **state)
     assert_output_contains("TLS 1.3 300 ms 1.5초\n");
 }
 
-static void plain_mode_runs_the_stepper_and_reports_an_impossible_move(void **state)
+static void plain_mode_runs_the_stepper_and_reports_an_impossible_move(void **)
 {
-    (void)state;
     assert_int_equal(sh("printf '\\naaabbbb\\nab\\n' | $O 19 --plain | tr -s ' '"), 0);
     assert_output_contains("h: Hint\n");
     assert_output_contains("(waits for A)\n");
@@ -128,9 +120,8 @@ static void plain_mode_runs_the_stepper_and_reports_an_impossible_move(void **st
     assert_output_contains("데드락이 나서 재시도가 필요합니다");
 }
 
-static void plain_mode_shows_the_facts_and_code_of_a_question(void **state)
+static void plain_mode_shows_the_facts_and_code_of_a_question(void **)
 {
-    (void)state;
     assert_int_equal(sh("printf ']\\na\\n\\n\\na\\n\\n\\n' | $O 19 --plain"), 0);
     assert_output_contains("route issue\n    coupon.lock()\n    BEGIN\n");
     assert_output_contains("@Transactional\nsynchronized issue() {\n");
@@ -140,7 +131,7 @@ static void plain_mode_shows_the_facts_and_code_of_a_question(void **state)
 
 /* --- Mistakes --------------------------------------------------------------------------------- */
 
-static void each_mistake_is_reported_with_its_line_and_cause(void **state)
+static void each_mistake_is_reported_with_its_line_and_cause(void **)
 {
     static const struct {
         const char *lines, *position, *cause;
@@ -175,7 +166,6 @@ static void each_mistake_is_reported_with_its_line_and_cause(void **state)
         {CONTROL MEASURE "tour start t\ntour stop \"A.\"\ntour expect orders.acked == 1\n",
          ":10:", "expected orders.acked == 1; found"},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         write_experiment(cases[i].lines);
         int status = sh("$O check $T/e.lab 2>&1");
@@ -185,9 +175,8 @@ static void each_mistake_is_reported_with_its_line_and_cause(void **state)
 }
 
 /* This fault fails only with the one value that has added its host already. */
-static void check_runs_each_value_with_each_fault(void **state)
+static void check_runs_each_value_with_each_fault(void **)
 {
-    (void)state;
     write_experiment(CONTROL "control d \"D\"\nvalue a \"A\"\nvalue b \"B\" machine spare\n"
                              "action m \"More\" machine spare\n" MEASURE);
     assert_int_not_equal(sh("$O check $T/e.lab 2>&1"), 0);
@@ -195,19 +184,17 @@ static void check_runs_each_value_with_each_fault(void **state)
     assert_output_contains("(d=b m@5s)");
 }
 
-static void outage_run_ignores_the_lines_of_an_experiment(void **state)
+static void outage_run_ignores_the_lines_of_an_experiment(void **)
 {
-    (void)state;
     write_experiment(CONTROL "value b \"B\" kill cache\n" MEASURE
                              "run 1s\nexpect orders.failed == 0\n");
     assert_int_equal(sh("$O run $T/e.lab --quiet 2>&1 && $O check $T/e.lab 2>&1"), 0);
 }
 
-static void the_experiment_in_the_manual_has_15_lines_and_passes_the_check(void **state)
+static void the_experiment_in_the_manual_has_15_lines_and_passes_the_check(void **)
 {
     static const char *const pages[] = {"docs/contributing/experiments.md",
                                         "docs/contributing/experiments.ko.md"};
-    (void)state;
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
         assert_int_equal(sh("sed -n '/^world \"Worker threads\"/,/^```/p' %s | sed '$d' > $T/e.lab "
                             "&& $O check $T/e.lab > /dev/null && wc -l < $T/e.lab",

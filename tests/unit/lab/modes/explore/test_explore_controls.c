@@ -49,9 +49,8 @@ static void click_component(const char *name)
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-static void arrows_stop_at_the_last_value_and_cycle_through_the_settings(void **state)
+static void arrows_stop_at_the_last_value_and_cycle_through_the_settings(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_FSYNC WITH_SIZE);
     tiny_press("Up");
     assert_tabs("disk(*None AOF) size");
@@ -66,9 +65,8 @@ static void arrows_stop_at_the_last_value_and_cycle_through_the_settings(void **
     assert_false(explore_can_undo(tiny.model));
 }
 
-static void an_unlisted_value_keeps_its_row_once_chosen(void **state)
+static void an_unlisted_value_keeps_its_row_once_chosen(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SIZE, "size=l", "size");
     tiny_press("k");
     assert_tabs("mode size(S *M L)");
@@ -76,9 +74,8 @@ static void an_unlisted_value_keeps_its_row_once_chosen(void **state)
     assert_tabs("mode size(S *M L)");
 }
 
-static void a_typed_value_asks_until_the_number_is_in_range(void **state)
+static void a_typed_value_asks_until_the_number_is_in_range(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_RATE, .compared = "rate");
     assert_tabs("mode rate(*Slow Other...)");
     tiny_press("Down");
@@ -96,9 +93,8 @@ static void a_typed_value_asks_until_the_number_is_in_range(void **state)
     assert_plan("rate=1");
 }
 
-static void a_click_selects_only_a_listed_tab_or_row(void **state)
+static void a_click_selects_only_a_listed_tab_or_row(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_FSYNC WITH_SIZE);
     click_item(EXPLORE_FIRST_TAB + 1);
     assert_tabs("disk(*None AOF) size");
@@ -113,9 +109,8 @@ static void a_click_selects_only_a_listed_tab_or_row(void **state)
     assert_int_equal(tiny.model->overlay, OVERLAY_NONE);
 }
 
-static void tab_and_clicks_select_a_handshake(void **state)
+static void tab_and_clicks_select_a_handshake(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "reuse=off @1s");
     assert_string_equal(list_keys(), "Enter Down(compare) Tab(packets) x R Space(play) Y y s");
     tiny_press("Tab");
@@ -134,18 +129,16 @@ static void tab_and_clicks_select_a_handshake(void **state)
 
 /* --- Faults and repairs ----------------------------------------------------------------------- */
 
-static void a_fault_hits_every_row(void **state)
+static void a_fault_hits_every_row(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP);
     tiny_press("x Enter");
     assert_plan("x@2s");
     tiny_assert_screen("explore-crash");
 }
 
-static void r_repairs_the_latest_fault_and_its_own_key_an_earlier_one(void **state)
+static void r_repairs_the_latest_fault_and_its_own_key_an_earlier_one(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT, .columns = 120);
     assert_string_equal(list_buttons(), "n Cut");
     tiny_press("r x");
@@ -160,9 +153,8 @@ static void r_repairs_the_latest_fault_and_its_own_key_an_earlier_one(void **sta
     assert_string_equal(list_buttons(), "x Crash, n Cut, R Start over");
 }
 
-static void a_free_digit_repairs_a_fault_that_can_be_repeated(void **state)
+static void a_free_digit_repairs_a_fault_that_can_be_repeated(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "action 9 \"Big\" set orders value=1KB\n"
                                        "action-repair \"Small\" set orders value=100B\n");
     tiny_press("d 9 x");
@@ -172,9 +164,8 @@ static void a_free_digit_repairs_a_fault_that_can_be_repeated(void **state)
     assert_plan("d@2s 9@2s x@2s r9@2s");
 }
 
-static void faults_with_the_same_repair_share_its_button(void **state)
+static void faults_with_the_same_repair_share_its_button(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "action b \"Big\" set orders value=1KB\n"
                         "action-repair \"Small\" set orders value=100B\n"
                         "action g \"Giant\" set orders value=2KB\n"
@@ -185,18 +176,16 @@ static void faults_with_the_same_repair_share_its_button(void **state)
     assert_string_equal(list_menu(), "r Start cache, 9 Small, b Big, g Giant, R Start over");
 }
 
-static void each_repeatable_fault_takes_the_next_digit(void **state)
+static void each_repeatable_fault_takes_the_next_digit(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK WITH_CUT "action b \"Big\" set orders value=1KB\n"
                                                 "action-repair \"Small\" set orders value=100B\n");
     tiny_press("d b x");
     assert_has(list_menu(), "9 Fast disk, 8 Small");
 }
 
-static void a_key_that_repeats_before_the_next_frame_counts_once(void **state)
+static void a_key_that_repeats_before_the_next_frame_counts_once(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT);
     tiny_send_key("x");
     tiny_send_key("x");
@@ -206,18 +195,16 @@ static void a_key_that_repeats_before_the_next_frame_counts_once(void **state)
     assert_plan("x@2s n@2s rn@2s");
 }
 
-static void a_fault_can_precede_the_first_frame(void **state)
+static void a_fault_can_precede_the_first_frame(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, .skips_first_frame = true);
     explore_click_item(tiny.model, EXPLORE_FIRST_COMPONENT + 1);
     tiny_press("x");
     assert_plan("x@2s");
 }
 
-static void a_full_run_says_so_until_the_clock_is_moved_back(void **state)
+static void a_full_run_says_so_until_the_clock_is_moved_back(void **)
 {
-    (void)state;
     const char *full = "A run holds at most 24 faults and repairs. Press Shift-R to start over.";
     tiny_open(SOLO_SHOP WITH_SLOW_DISK WITH_LOAD, FAULTS_23 " @2s");
     for (const char *key = "xdr"; *key; key++) {
@@ -232,9 +219,8 @@ static void a_full_run_says_so_until_the_clock_is_moved_back(void **state)
     assert_string_equal(tiny.model->message, "");
 }
 
-static void a_fault_follows_its_setting_and_its_button_follows_its_tab(void **state)
+static void a_fault_follows_its_setting_and_its_button_follows_its_tab(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE "action f \"Freeze\" when=disk:aof tab=size pause cache\n");
     assert_false(explore_is_action_visible(tiny.explore, 1));
     tiny_press("f Down");
@@ -247,9 +233,8 @@ static void a_fault_follows_its_setting_and_its_button_follows_its_tab(void **st
     assert_plan("disk=aof f@2s");
 }
 
-static void a_hidden_fault_has_a_repair_only_on_the_path(void **state)
+static void a_hidden_fault_has_a_repair_only_on_the_path(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT, "x@1s @2s", .hidden.actions = 3, .is_in_lesson = true);
     assert_string_equal(list_buttons(), "R Start over");
     tiny.explore->leads_to_path = true;
@@ -259,16 +244,14 @@ static void a_hidden_fault_has_a_repair_only_on_the_path(void **state)
     assert_string_equal(list_buttons(), "r Start cache, R Start over");
 }
 
-static void a_clip_has_no_repair(void **state)
+static void a_clip_has_no_repair(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "x@100ms @200ms");
     assert_string_equal(list_buttons(), "R Start over");
 }
 
-static void a_run_that_failed_or_ended_takes_no_fault(void **state)
+static void a_run_that_failed_or_ended_takes_no_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_BROKEN, "build=bad");
     tiny_press("x");
     assert_plan("build=bad");
@@ -280,9 +263,8 @@ static void a_run_that_failed_or_ended_takes_no_fault(void **state)
     assert_int_equal(tiny.player->limit_ns, 0);
 }
 
-static void plus_and_minus_move_between_the_load_levels(void **state)
+static void plus_and_minus_move_between_the_load_levels(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_LOAD);
     assert_string_equal(list_buttons(), "+ More load");
     assert_string_equal(list_keys(), "Enter x +(load) R Space(pause) , Y y s");
@@ -300,9 +282,8 @@ static void plus_and_minus_move_between_the_load_levels(void **state)
 
 /* A button takes its key, its label and four columns, and the gap takes two. Of the 78 columns,
  * "Enter Crash" and "n Cut" leave 54, and "o Other fault in the list" then leaves 24. */
-static void buttons_that_do_not_fit_move_to_the_menu(void **state)
+static void buttons_that_do_not_fit_move_to_the_menu(void **)
 {
-    (void)state;
     static const struct {
         int width;
         const char *other, *ending;
@@ -319,9 +300,8 @@ static void buttons_that_do_not_fit_move_to_the_menu(void **state)
     }
 }
 
-static void a_component_offers_its_own_faults_and_repair(void **state)
+static void a_component_offers_its_own_faults_and_repair(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "action f \"Freeze\" pause orders\n" WITH_LOAD WITH_TROUBLE);
     click_item(EXPLORE_FIRST_COMPONENT);
     click_item(EXPLORE_FIRST_COMPONENT + 99);
@@ -336,9 +316,8 @@ static void a_component_offers_its_own_faults_and_repair(void **state)
     assert_plan("x@2s f@2s rx@2s rf@2s");
 }
 
-static void a_component_without_faults_has_no_menu(void **state)
+static void a_component_without_faults_has_no_menu(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP);
     click_component("orders");
     assert_int_equal(tiny.model->overlay, OVERLAY_NONE);
@@ -349,9 +328,8 @@ static void a_component_without_faults_has_no_menu(void **state)
     assert_string_equal(list_menu(), "Space Pause, y Copy a link, Y Copy the table");
 }
 
-static void a_component_has_no_menu_while_its_row_restarts(void **state)
+static void a_component_has_no_menu_while_its_row_restarts(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_RATE, .compared = "rate");
     const uint32_t cache =
         component_find(session_variant(tiny.player->rows[0]->run.session, 0)->world, "cache");
@@ -362,9 +340,8 @@ static void a_component_has_no_menu_while_its_row_restarts(void **state)
     assert_true(explore_has_component_menu(tiny.explore, cache));
 }
 
-static void a_phone_has_everything_in_the_menu_and_no_sandbox(void **state)
+static void a_phone_has_everything_in_the_menu_and_no_sandbox(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_CUT WITH_ANSWER, .columns = 79, .rows = 33);
     tiny_press("Down Space s :");
     assert_string_equal(list_buttons(), "");
@@ -377,9 +354,8 @@ static void a_phone_has_everything_in_the_menu_and_no_sandbox(void **state)
     assert_lacks(list_menu(), "Copy");
 }
 
-static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
+static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_RATE WITH_CUT WITH_TROUBLE, "x@2s @3s", "rate", .columns = 120);
     assert_string_equal(list_buttons(), "F Fix it now, r Start cache, M More");
     assert_string_equal(list_menu(), "F Fix it now, r Start cache, n Cut, R Start over");
@@ -395,9 +371,8 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     assert_string_equal(list_keys(), "Enter Down(compare) 1 R Space , C Y y u");
 }
 
-static void a_story_does_not_repeat_its_main_button(void **state)
+static void a_story_does_not_repeat_its_main_button(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE);
     assert_string_equal(list_buttons(), "F Fix an outage");
     tiny_press("F Enter");
@@ -407,18 +382,16 @@ static void a_story_does_not_repeat_its_main_button(void **state)
 
 /* --- The key line ----------------------------------------------------------------------------- */
 
-static void free_play_lists_the_keys_that_have_an_effect(void **state)
+static void free_play_lists_the_keys_that_have_an_effect(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_RATE);
     assert_string_equal(list_keys(), "Enter ->(setting) x R Space(pause) , Y y s");
     tiny_press("-> Space");
     assert_has(list_keys(), "Enter Down(compare) ->(setting) E(type a value) x R Space(play on) ");
 }
 
-static void a_tour_keeps_the_key_line_short(void **state)
+static void a_tour_keeps_the_key_line_short(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_LOAD WITH_TOUR, .starts_tour = true);
     tiny_press("Down ->");
     assert_string_equal(list_keys(), "Enter R T Space , y s");
@@ -434,9 +407,8 @@ static void a_tour_keeps_the_key_line_short(void **state)
     assert_string_equal(list_keys(), "Enter Down(compare) [ x + R T Space , Y y s u");
 }
 
-static void free_play_offers_the_tour_unless_it_was_left(void **state)
+static void free_play_offers_the_tour_unless_it_was_left(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TOUR);
     assert_string_equal(list_buttons(), "T Take the tour");
     tiny_press("T T");
@@ -447,9 +419,8 @@ static void free_play_offers_the_tour_unless_it_was_left(void **state)
     assert_string_equal(list_buttons(), "");
 }
 
-static void a_lesson_offers_the_skip_until_enter_leads_there(void **state)
+static void a_lesson_offers_the_skip_until_enter_leads_there(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .starts_tour = true, .is_in_lesson = true, .columns = 40,
               .rows = 33);
     assert_string_equal(list_keys(), "Enter ](skip to the question) R Space , C y");
@@ -461,9 +432,8 @@ static void a_lesson_offers_the_skip_until_enter_leads_there(void **state)
     assert_lacks(list_menu(), "Skip");
 }
 
-static void the_answer_has_its_own_keys_clicks_and_menu(void **state)
+static void the_answer_has_its_own_keys_clicks_and_menu(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_ANSWER);
     tiny_press("] x Up");
     assert_int_equal(tiny.explore->tradeoffs.cursor.option, 0);
@@ -479,9 +449,8 @@ static void the_answer_has_its_own_keys_clicks_and_menu(void **state)
     assert_lacks(list_keys(), "Down(select) i ");
 }
 
-static void the_stepper_has_its_own_keys_clicks_and_menu(void **state)
+static void the_stepper_has_its_own_keys_clicks_and_menu(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE ONE_ROW "value other \"Other\" set shop maxThreads=9\n");
     tiny_press("Down");
     assert_plan("mode=other");
@@ -494,9 +463,8 @@ static void the_stepper_has_its_own_keys_clicks_and_menu(void **state)
     assert_lacks(list_keys(), "Space");
 }
 
-static void a_click_in_the_editor_of_a_race_applies_the_selected_step(void **state)
+static void a_click_in_the_editor_of_a_race_applies_the_selected_step(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE);
     tiny_press("e a");
     assert_int_equal(code_editor_of(tiny.model)->mode, CODE_ADDING);

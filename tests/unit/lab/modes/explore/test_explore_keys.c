@@ -30,10 +30,9 @@ static void press_and_wait(struct lab *lab, enum key_code code)
 
 /* --- Faults and settings ---------------------------------------------------------------------- */
 
-static void a_fault_happens_at_the_key_press_and_the_run_continues(void **state)
+static void a_fault_happens_at_the_key_press_and_the_run_continues(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
-    (void)state;
     page_wait(lab, 2 * SECOND_NS);
     uint64_t pressed_ns = get_clock_ns(lab);
     assert_true(pressed_ns > 8 * SECOND_NS);
@@ -48,10 +47,9 @@ static void a_fault_happens_at_the_key_press_and_the_run_continues(void **state)
     close_lab(lab);
 }
 
-static void a_setting_replays_the_same_faults_and_undo_reverts_each_step(void **state)
+static void a_setting_replays_the_same_faults_and_undo_reverts_each_step(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    (void)state;
     page_wait(lab, SECOND_NS);
     press_and_wait(lab, KEY_CODE_ENTER);
     const struct experiment_plan first = *get_plan(lab);
@@ -69,10 +67,9 @@ static void a_setting_replays_the_same_faults_and_undo_reverts_each_step(void **
     close_lab(lab);
 }
 
-static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **state)
+static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
-    (void)state;
     wait_for_result(lab);
     assert_hides(lab, "Kill the replica");
     type(lab, "x");
@@ -90,10 +87,9 @@ static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **
     close_lab(lab);
 }
 
-static void a_typed_value_is_checked_and_becomes_a_row(void **state)
+static void a_typed_value_is_checked_and_becomes_a_row(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    (void)state;
     press(lab, KEY_CODE_LEFT);
     assert_shows(lab, "Other...");
     press(lab, KEY_CODE_DOWN);
@@ -106,10 +102,9 @@ static void a_typed_value_is_checked_and_becomes_a_row(void **state)
     close_lab(lab);
 }
 
-static void an_unlisted_value_keeps_its_row_after_it_was_selected(void **state)
+static void an_unlisted_value_keeps_its_row_after_it_was_selected(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=keep-alive,traffic=steady&compare=traffic"));
     finish_frame(lab);
     assert_shows(lab, "● Steady");
@@ -122,20 +117,18 @@ static void an_unlisted_value_keeps_its_row_after_it_was_selected(void **state)
     close_lab(lab);
 }
 
-static void a_fault_after_the_last_request_still_gets_its_caption(void **state)
+static void a_fault_after_the_last_request_still_gets_its_caption(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     assert_true(open_link(lab, "#explore=keep-alive,rtt=1ms,n@0.1s"));
     wait_for_result(lab);
     assert_shows(lab, "nothing was lost");
     close_lab(lab);
 }
 
-static void downtime_that_has_not_ended_says_so(void **state)
+static void downtime_that_has_not_ended_says_so(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     assert_true(open_link(lab, "#explore=spof,1@10.5s&compare=balancers"));
     wait_for_result(lab);
     assert_shows(lab, "still down");
@@ -145,10 +138,9 @@ static void downtime_that_has_not_ended_says_so(void **state)
 
 /* --- Tours ------------------------------------------------------------------------------------ */
 
-static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(void **state)
+static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     page_open_lesson(lab, 1);
     wait_for_result(lab);
     assert_hides(lab, "RDB");
@@ -170,10 +162,9 @@ static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(voi
     close_lab(lab);
 }
 
-static void leaving_the_tour_updates_the_headline_and_offers_a_return_button(void **state)
+static void leaving_the_tour_updates_the_headline_and_offers_a_return_button(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     page_open_lesson(lab, 1);
     press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_ENTER);
@@ -200,12 +191,11 @@ static void assert_fix_and_load_keys_do_nothing(struct lab *lab)
 
 /* An outage or a higher load could give away the lesson's question. The last stop matters most,
  * because it allows free play. */
-static void an_unfinished_lesson_offers_neither_fixes_nor_load_keys(void **state)
+static void an_unfinished_lesson_offers_neither_fixes_nor_load_keys(void **)
 {
     static const uint32_t lessons[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     const struct explore *explore = explore_get_state(&lab->model);
-    (void)state;
     for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
         page_open_lesson(lab, lessons[i]);
         assert_true(explore->experiment->trouble_count > 0);
@@ -220,10 +210,9 @@ static void an_unfinished_lesson_offers_neither_fixes_nor_load_keys(void **state
     close_lab(lab);
 }
 
-static void a_lesson_with_its_own_lines_starts_with_its_tour(void **state)
+static void a_lesson_with_its_own_lines_starts_with_its_tour(void **)
 {
     struct folder folder = folder_open_skeleton();
-    (void)state;
     folder_change(&folder, "world.lab", "\nat ",
                   "\ncontrol aof \"AOF\"\nvalue off \"Off\"\n"
                   "value on \"On\" set cache appendonly=yes\n"
@@ -248,10 +237,9 @@ static void a_lesson_with_its_own_lines_starts_with_its_tour(void **state)
 
 /* --- Mouse, touch, links and the sandbox ------------------------------------------------------ */
 
-static void tabs_rows_and_buttons_can_be_clicked(void **state)
+static void tabs_rows_and_buttons_can_be_clicked(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
-    (void)state;
     wait_for_result(lab);
     page_click_on(lab, "○ AOF");
     page_click_on(lab, "Fsync: everysec");
@@ -265,10 +253,9 @@ static void tabs_rows_and_buttons_can_be_clicked(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_a_large_target_for_everything(void **state)
+static void a_phone_has_a_large_target_for_everything(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 40, 36);
-    (void)state;
     wait_for_result(lab);
     page_assert_nothing_cut(lab);
     tap(lab, (struct spot){SPOT_ITEM, EXPLORE_FIRST_VALUE + 2});
@@ -288,12 +275,11 @@ static void a_phone_has_a_large_target_for_everything(void **state)
     close_lab(lab);
 }
 
-static void a_link_opens_the_same_settings_and_faults(void **state)
+static void a_link_opens_the_same_settings_and_faults(void **)
 {
     static const char link[] =
         "#explore=persistence,persistence=rdb,every=5s,p@88.4s&compare=every";
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     assert_true(open_link(lab, link));
     wait_for_result(lab);
     assert_shows(lab, "The power cut lost the 1,079 orders");
@@ -302,7 +288,7 @@ static void a_link_opens_the_same_settings_and_faults(void **state)
     close_lab(lab);
 }
 
-static void a_bad_link_reports_an_error_and_never_opens_a_file(void **state)
+static void a_bad_link_reports_an_error_and_never_opens_a_file(void **)
 {
     static const char *const cases[][2] = {
         {"#explore=persistance", "no experiment"},
@@ -313,7 +299,6 @@ static void a_bad_link_reports_an_error_and_never_opens_a_file(void **state)
         {"#explore=spof,1@9999h", "9999h"},
         {"#explore=spof&compare=nothing", "no setting"}};
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         assert_false(open_link(lab, cases[i][0]));
         if (!strstr(lab->model.message, cases[i][1]))
@@ -323,11 +308,10 @@ static void a_bad_link_reports_an_error_and_never_opens_a_file(void **state)
     close_lab(lab);
 }
 
-static void the_sandbox_opens_the_same_run_and_returns_to_explore(void **state)
+static void the_sandbox_opens_the_same_run_and_returns_to_explore(void **)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
     struct value lost;
-    (void)state;
     page_wait(lab, SECOND_NS);
     press(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_DOWN);
@@ -368,9 +352,8 @@ static long measure_peak_rss_after_runs(struct lab *lab, int runs)
 }
 
 /* This case comes first, because the peak of an earlier one would hide any growth. */
-static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(void **state)
+static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(void **)
 {
-    (void)state;
 #ifdef SANITIZED
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
@@ -386,12 +369,11 @@ static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(v
     close_lab(lab);
 }
 
-static void a_fault_key_says_that_the_run_is_full(void **state)
+static void a_fault_key_says_that_the_run_is_full(void **)
 {
     struct lab *lab =
         open_experiment_text(SMALL_EXPERIMENT "action z \"Freeze\" pause cache for 10ms\n", 80, 24);
     const struct experiment_plan *plan = &explore_get_state(&lab->model)->position.plan;
-    (void)state;
     for (int i = 0; i < 200 && plan->fault_count < EXPERIMENT_FAULTS; i++) {
         page_wait(lab, 100 * MS_NS);
         finish_frame(lab);

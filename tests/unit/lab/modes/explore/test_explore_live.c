@@ -73,11 +73,10 @@ static bool was_drawn(const struct lab *lab, const char *text)
     return strstr(row, text) != NULL;
 }
 
-static void each_caption_can_be_read_and_the_result_comes_within_twelve_seconds(void **state)
+static void each_caption_can_be_read_and_the_result_comes_within_twelve_seconds(void **)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 80, 24);
     uint64_t silence_ns = 0, election_ns = 0, fast_ns = 0, total_ns = 0;
-    (void)state;
     for (type(lab, "p"); !shows(lab, "Replaced after"); total_ns += FRAME_NS) {
         assert_true(total_ns < 12 * SECOND_NS);
         assert_true(was_drawn(lab, "Skip to the result"));
@@ -99,10 +98,9 @@ static void each_caption_can_be_read_and_the_result_comes_within_twelve_seconds(
     close_lab(lab);
 }
 
-static void a_starved_run_plays_slowly_with_all_its_rows(void **state)
+static void a_starved_run_plays_slowly_with_all_its_rows(void **)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
-    (void)state;
     for (int frame = 0; frame < 300; frame++) {
         update_time(&lab->model, FRAME_NS);
         if (frame % 5 == 0)
@@ -113,9 +111,8 @@ static void a_starved_run_plays_slowly_with_all_its_rows(void **state)
     close_lab(lab);
 }
 
-static void a_run_over_its_memory_limit_ends_early_with_a_message(void **state)
+static void a_run_over_its_memory_limit_ends_early_with_a_message(void **)
 {
-    (void)state;
     for (int seeks_to_end = 0; seeks_to_end < 2; seeks_to_end++) {
         struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
         struct player *player = get_player(lab);
@@ -140,10 +137,9 @@ static void a_run_over_its_memory_limit_ends_early_with_a_message(void **state)
 
 /* --- Charts and captions ---------------------------------------------------------------------- */
 
-static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state)
+static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
-    (void)state;
     type_and_skip(lab, "p");
     assert_shows(lab, "Failover");
     move_clock_to(lab, 20000);
@@ -162,11 +158,10 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
     close_lab(lab);
 }
 
-static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **state)
+static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **)
 {
     struct lab *lab = open_first_frame(IDLE_EXPERIMENT, 80, 24);
     const struct player *player = get_player(lab);
-    (void)state;
     for (int faults = 0; faults < 12; faults++) {
         page_wait(lab, 600 * SECOND_NS);
         assert_false(update_wants_frames(&lab->model));
@@ -177,10 +172,9 @@ static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **st
     close_lab(lab);
 }
 
-static void a_key_or_a_click_changes_the_only_chart(void **state)
+static void a_key_or_a_click_changes_the_only_chart(void **)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 40, 36);
-    (void)state;
     type_and_skip(lab, "p");
     int chart_row = page_find(lab, "Data lost ›").row;
     type(lab, "C");
@@ -196,12 +190,11 @@ static void a_key_or_a_click_changes_the_only_chart(void **state)
     close_lab(lab);
 }
 
-static void the_caption_and_the_card_state_the_same_loss(void **state)
+static void the_caption_and_the_card_state_the_same_loss(void **)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 120, 40);
     const struct value *lost = &get_player(lab)->rows[0]->shown.result.values[0];
     char expected[128] = "";
-    (void)state;
     type_and_skip(lab, "p");
     int64_t first = lost->number;
     type_and_skip(lab, "p");
@@ -214,10 +207,9 @@ static void the_caption_and_the_card_state_the_same_loss(void **state)
     close_lab(lab);
 }
 
-static void a_replay_in_a_tour_does_not_begin_with_its_result(void **state)
+static void a_replay_in_a_tour_does_not_begin_with_its_result(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     page_open_lesson(lab, 1);
     for (int stop = 0; stop < 2; stop++) {
         finish_frame(lab);
@@ -235,11 +227,10 @@ static void a_replay_in_a_tour_does_not_begin_with_its_result(void **state)
     close_lab(lab);
 }
 
-static void a_file_names_or_omits_its_charts(void **state)
+static void a_file_names_or_omits_its_charts(void **)
 {
     struct lab *lab = open_first_frame(
         SMALL_EXPERIMENT "plot latency none\nplot capacity cache.keys \"Keys\" of=1000\n", 80, 24);
-    (void)state;
     assert_shows(lab, "Data lost");
     assert_hides(lab, "Latency p99");
     assert_shows(lab, "  1,000");
@@ -255,10 +246,9 @@ static void a_file_names_or_omits_its_charts(void **state)
 
 /* --- Roles and repairs ------------------------------------------------------------------------ */
 
-static void each_row_resolves_a_role_for_itself(void **state)
+static void each_row_resolves_a_role_for_itself(void **)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
-    (void)state;
     type_and_skip(lab, "p");
     assert_shows(lab, "r  Power on redis-1");
     type_and_skip(lab, "r");
@@ -276,10 +266,9 @@ static void each_row_resolves_a_role_for_itself(void **state)
     close_lab(lab);
 }
 
-static void a_component_offers_its_own_fault_or_repair(void **state)
+static void a_component_offers_its_own_fault_or_repair(void **)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
-    (void)state;
     page_click_on(lab, "─ master ─");
     assert_int_equal(lab->model.overlay, OVERLAY_MENU);
     page_click_on(lab, "p  Destroy the master");
@@ -296,11 +285,10 @@ static void a_component_offers_its_own_fault_or_repair(void **state)
     close_lab(lab);
 }
 
-static void a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone(void **state)
+static void a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone(void **)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     const struct experiment_plan *plan = &explore_get_state(&lab->model)->position.plan;
-    (void)state;
     type_and_skip(lab, "p");
     type_and_skip(lab, "l");
     const struct experiment_plan before = *plan;
@@ -333,10 +321,9 @@ static void assert_command_prints(const char *path, const char *arguments, const
         fail_msg("%s is missing:\n%s", texts[-1], output);
 }
 
-static void text_output_shows_phases_and_metrics_at_any_time(void **state)
+static void text_output_shows_phases_and_metrics_at_any_time(void **)
 {
     char path[] = TEMPORARY_PATH;
-    (void)state;
     write_temporary_file(path, FAILOVER_EXPERIMENT);
     assert_command_prints(path, "p@12s --plain",
                           (const char *[]){"12.0 s: Silence.\n", "s: Election.\n", "Replaced after",

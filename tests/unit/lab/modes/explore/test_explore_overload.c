@@ -15,9 +15,8 @@ static struct lab *run_experiment(const char *name, const char *change, const ch
     return lab;
 }
 
-static void redis_is_drawn_only_if_the_shop_uses_it(void **state)
+static void redis_is_drawn_only_if_the_shop_uses_it(void **)
 {
-    (void)state;
     struct lab *lab = run_experiment("cache-dies", "hits=none", NULL);
     assert_shows(lab, "every request");
     assert_hides(lab, "  hit rate ");

@@ -29,9 +29,8 @@ static const char *describe_screen(void)
 
 /* --- What is printed -------------------------------------------------------------------------- */
 
-static void the_choices_are_listed_once_and_the_phases_after_each_fault(void **state)
+static void the_choices_are_listed_once_and_the_phases_after_each_fault(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_RATE ONE_CHART
                "phase after=x if=\"orders.failed < 5\" \"Crashed. Wait.\"\n"
                "phase after=x if=\"orders.failed < 10\" \"Crashed. Again.\"\n"
@@ -62,9 +61,8 @@ static void the_choices_are_listed_once_and_the_phases_after_each_fault(void **s
                                           "> \n");
 }
 
-static void a_link_is_read_at_its_moment_until_something_changes(void **state)
+static void a_link_is_read_at_its_moment_until_something_changes(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_CUT "phase after=x \"{orders.failed} failed.\"\n"
                                   "headline after=x \"Over.\"\n",
                "x@1s @2s");
@@ -75,9 +73,8 @@ static void a_link_is_read_at_its_moment_until_something_changes(void **state)
     assert_plan("n@0.5s");
 }
 
-static void no_phase_is_printed_after_the_conclusion(void **state)
+static void no_phase_is_printed_after_the_conclusion(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP "moment 500ms\n"
                          "phase after=x if=\"orders.failed < 10\" \"Early.\"\n"
                          "headline after=x \"Over.\"\n",
@@ -85,17 +82,15 @@ static void no_phase_is_printed_after_the_conclusion(void **state)
     assert_has(tiny_plain("q\n"), "]\n1.0 s: Early.\nOver.\n");
 }
 
-static void a_steady_run_prints_no_phase(void **state)
+static void a_steady_run_prints_no_phase(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP "phase \"Phase.\"\n"
                          "headline \"Steady.\"\n");
     assert_has(tiny_plain("q\n"), "Tiny shop\n\nSteady.\n");
 }
 
-static void a_stop_is_printed_without_waiting_for_a_clock(void **state)
+static void a_stop_is_printed_without_waiting_for_a_clock(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP "tour start t x@2s\n"
                          "tour stop \"Down.\" moment=3s\n"
                          "tour button \"AOF\" disk=aof\n"
@@ -105,34 +100,30 @@ static void a_stop_is_printed_without_waiting_for_a_clock(void **state)
     assert_has(tiny.text, "Enter: AOF\n");
 }
 
-static void a_clip_has_no_phases_and_takes_its_fault_at_the_start(void **state)
+static void a_clip_has_no_phases_and_takes_its_fault_at_the_start(void **)
 {
-    (void)state;
     open_plain(CLIP_SITE);
     assert_has(reply_to("x\n"), "[x@0s]\nReuse: ");
     open_plain(CLIP_SITE "action d \"Idle\" set web-1 fsync=2ms\n", "d@0s d@0s");
     assert_has(tiny_plain("q\n"), "\nReuse: ");
 }
 
-static void a_failed_run_has_no_charts(void **state)
+static void a_failed_run_has_no_charts(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_BROKEN, "build=bad");
     assert_has(tiny_plain("q\n"), "[build=bad]\nThis run failed. ");
     assert_lacks(tiny.text, "Data lost");
 }
 
-static void a_figure_that_the_run_lacks_is_a_dash(void **state)
+static void a_figure_that_the_run_lacks_is_a_dash(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP "set orders count=0\n"
                          "headline \"It takes {orders.latency_p99}.\"\n");
     assert_has(tiny_plain("q\n"), "It takes -.\n");
 }
 
-static void the_help_lists_only_what_exists(void **state)
+static void the_help_lists_only_what_exists(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP);
     assert_has(tiny_plain("help\n"), "print the table as Markdown");
     assert_lacks(tiny.text, "tour");
@@ -143,9 +134,8 @@ static void the_help_lists_only_what_exists(void **state)
     assert_has(tiny.text, "print the answer");
 }
 
-static void a_screen_reader_gets_the_caption_the_charts_the_table_and_the_button(void **state)
+static void a_screen_reader_gets_the_caption_the_charts_the_table_and_the_button(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP ONE_CHART "headline after=x \"Over.\"\n" WITH_ANSWER, "x@1s @3s");
     assert_string_equal(describe_screen(), "Over.\n"
                                            "Data lost: 10 in total\n"
@@ -165,17 +155,15 @@ static void a_screen_reader_gets_the_caption_the_charts_the_table_and_the_button
 
 /* --- Typed lines ------------------------------------------------------------------------------ */
 
-static void a_setting_selects_its_table(void **state)
+static void a_setting_selects_its_table(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_RATE, "@1s");
     assert_has(reply_to("rate\n"), "  Rate   Lost\n* Slow      0\nEnter");
     assert_has(reply_to("mode rate=5 x@1s\n"), "  Slow     10\n* 5/s       5\n");
 }
 
-static void a_mistake_changes_nothing(void **state)
+static void a_mistake_changes_nothing(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_FSYNC, "@1s");
     tiny_plain("disk=tape disk=aof\nfsync=always\nT\n]\n+\nr\n\"\n");
     assert_has(tiny.text, "tape");
@@ -184,9 +172,8 @@ static void a_mistake_changes_nothing(void **state)
     assert_plan("@1s");
 }
 
-static void hidden_items_are_neither_listed_nor_accepted(void **state)
+static void hidden_items_are_neither_listed_nor_accepted(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_SIZE WITH_CUT, "@1s",
                .hidden = {.controls = 1, .actions = 1, .values = {[1] = 2}});
     assert_has(tiny_plain("disk\ndisk=aof size\nsize=m\nx@1s n@2s\nx\n"),
@@ -196,65 +183,57 @@ static void hidden_items_are_neither_listed_nor_accepted(void **state)
     assert_plan("size=l n@1s");
 }
 
-static void a_hidden_fault_of_a_story_does_not_block_the_settings(void **state)
+static void a_hidden_fault_of_a_story_does_not_block_the_settings(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_TROUBLE, "@1s", .hidden.actions = 1);
     tiny_plain("F\ndisk=aof\nx@1s\n");
     assert_plan("disk=aof x@2s");
 }
 
-static void a_fault_can_be_typed_while_no_setting_is_visible(void **state)
+static void a_fault_can_be_typed_while_no_setting_is_visible(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP, .hidden.controls = 1);
     assert_has(tiny_plain("Y\nx@1s\n"), "\n\nLost: 0.\n");
     assert_lacks(tiny.text, "##");
     assert_plan("x@1s");
 }
 
-static void repairs_come_where_the_previous_run_ended(void **state)
+static void repairs_come_where_the_previous_run_ended(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_CUT, "x@1s n@1s");
     assert_has(tiny_plain("x\nr\n"), "  n  Cut\n  r  Heal\n  x  Start cache\nEnter");
     assert_plan("x@1s n@1s rx@3s rn@5s");
 }
 
-static void the_key_of_the_latest_fault_repairs_it_as_on_the_screen(void **state)
+static void the_key_of_the_latest_fault_repairs_it_as_on_the_screen(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP, "x@1s");
     tiny_plain("x\n");
     assert_plan("x@1s rx@3s");
 }
 
-static void the_load_keys_work(void **state)
+static void the_load_keys_work(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_LOAD, "@1s");
     tiny_plain("-\nword\n+\n-\n");
     assert_plan("high@1s usual@3s");
 }
 
-static void undo_reverts_starting_over(void **state)
+static void undo_reverts_starting_over(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP, "x@1s @2s");
     assert_has(tiny_plain("R\nR\nu\n"), "> \nMode: Usual. Lost: 0.\n");
     assert_plan("x@1s @2s");
 }
 
-static void a_full_run_takes_no_further_fault(void **state)
+static void a_full_run_takes_no_further_fault(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_SLOW_DISK, FAULTS_23 " d@1s");
     assert_has(reply_to("x\n"), "This run has no room for another fault. Type R to start over.\n");
 }
 
-static void a_run_takes_no_fault_after_its_end(void **state)
+static void a_run_takes_no_fault_after_its_end(void **)
 {
-    (void)state;
     open_plain("machine m\nadd server web on m\n" ONE_ROW "action x \"Crash\" kill web\n"
                "measure web.up \"Up\"\n",
                "@900s");
@@ -263,24 +242,21 @@ static void a_run_takes_no_fault_after_its_end(void **state)
     assert_lacks(tiny.text, "reached its end");
 }
 
-static void a_word_is_not_taken_for_a_key(void **state)
+static void a_word_is_not_taken_for_a_key(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_LOAD "scene disk \"Scene\" x@1s\n" WITH_ANSWER WITH_TOUR);
     assert_has(reply_to("word\n"), "`word` is neither a setting nor a fault");
 }
 
-static void a_scene_brings_the_time_of_its_fault(void **state)
+static void a_scene_brings_the_time_of_its_fault(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP "scene mode \"Scene\" x@1s\n");
     tiny_plain("\n");
     assert_plan("x@1s");
 }
 
-static void a_fix_is_typed_by_name_and_a_setting_ends_the_comparison(void **state)
+static void a_fix_is_typed_by_name_and_a_setting_ends_the_comparison(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP WITH_TROUBLE, "fixes");
     assert_has(tiny_plain("start\nmode\n"), "  start  Start Redis\n");
     assert_lacks(tiny.text, "  r  ");
@@ -289,9 +265,8 @@ static void a_fix_is_typed_by_name_and_a_setting_ends_the_comparison(void **stat
     assert_tabs("mode(*Usual)");
 }
 
-static void y_prints_the_command_and_the_table(void **state)
+static void y_prints_the_command_and_the_table(void **)
 {
-    (void)state;
     open_plain(SOLO_SHOP, "x@1s");
     assert_has(tiny_plain("y\nY\n"), "\noutage explore 'tiny.lab' x@1s\n");
     assert_has(tiny.text, "| Usual | 10 |");
@@ -301,9 +276,8 @@ static void y_prints_the_command_and_the_table(void **state)
 
 /* --- Tours, lessons, answers and races -------------------------------------------------------- */
 
-static void a_tour_lists_no_choices_until_it_is_left(void **state)
+static void a_tour_lists_no_choices_until_it_is_left(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_TOUR);
     assert_has(reply_to("T\nword\n\n"),
                "  AOF       ?\nT: Free play (the tour is at step 2 of 3)\nEnter: Use the AOF\n");
@@ -314,16 +288,14 @@ static void a_tour_lists_no_choices_until_it_is_left(void **state)
 
 static int command_count;
 
-static bool accept_status_command(struct model *model, const char *line)
+static bool accept_status_command(struct model *, const char *line)
 {
-    (void)model;
     command_count++;
     return strcmp(line, "status") == 0;
 }
 
-static void a_lesson_gets_the_skip_and_the_lines_that_are_not_for_explore(void **state)
+static void a_lesson_gets_the_skip_and_the_lines_that_are_not_for_explore(void **)
 {
-    (void)state;
     static struct explore_host host;
     open_plain(SOLO_SHOP, "@1s", .is_in_lesson = true, .hidden.actions = 1);
     host = *tiny.explore->host;
@@ -336,9 +308,8 @@ static void a_lesson_gets_the_skip_and_the_lines_that_are_not_for_explore(void *
     assert_int_equal(tiny.next_step_count, 1);
 }
 
-static void the_answer_stays_open_for_its_own_commands(void **state)
+static void the_answer_stays_open_for_its_own_commands(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_ANSWER, "@1s");
     assert_has(tiny_plain("]\ni\ny\nY\n"), "Without a disk, 20 orders are lost.");
     assert_has(tiny.text, "Enter: Back to Try it\n");
@@ -346,9 +317,8 @@ static void the_answer_stays_open_for_its_own_commands(void **state)
     assert_true(tradeoffs_is_open(tiny.explore));
 }
 
-static void any_other_line_returns_from_the_answer(void **state)
+static void any_other_line_returns_from_the_answer(void **)
 {
-    (void)state;
     open_plain(TINY_SHOP WITH_ANSWER, "@1s");
     assert_has(reply_to("]\n\n]\n[\n"), "Enter: Crash\n");
     assert_plan("@1s");
@@ -357,9 +327,8 @@ static void any_other_line_returns_from_the_answer(void **state)
     assert_false(tradeoffs_is_open(tiny.explore));
 }
 
-static void a_field_is_typed_below_its_answer_and_enter_follows_the_path(void **state)
+static void a_field_is_typed_below_its_answer_and_enter_follows_the_path(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate&step=" TRADEOFFS_STEP);
     assert_has(reply_to("rate=10\n"), "Without a log, 10 orders are lost.");
     assert_has(reply_to("rate=5\n"), "Without a log, 5 orders are lost.");
@@ -367,17 +336,15 @@ static void a_field_is_typed_below_its_answer_and_enter_follows_the_path(void **
     assert_has(tiny.text, "Without a disk, 20 orders are lost.");
 }
 
-static void enter_does_not_follow_the_path_once_the_answer_is_closed(void **state)
+static void enter_does_not_follow_the_path_once_the_answer_is_closed(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop&step=" TRADEOFFS_STEP);
     tiny_plain("[\n\n");
     assert_plan("x@4s");
 }
 
-static void a_race_is_described_and_played_by_the_stepper(void **state)
+static void a_race_is_described_and_played_by_the_stepper(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE ONE_ROW, "order=AB");
     assert_has(describe_screen(), "SELECT");
     assert_lacks(strstr(tiny.text, "Enter:") + 1, "Enter:");

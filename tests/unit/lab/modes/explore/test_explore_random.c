@@ -232,9 +232,8 @@ static void perform_random_action(struct lab *lab, struct dice *rng)
     }
 }
 
-static void every_row_equals_a_plain_run(void **state)
+static void every_row_equals_a_plain_run(void **)
 {
-    (void)state;
     for (unsigned seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct dice rng = {seed};
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);

@@ -18,9 +18,8 @@
     "action d \"Idle\" set chat-1 fsync=2ms\n"                                                     \
     "measure users.connections \"Online\"\n"
 
-static void an_outage_is_reported_from_its_start_to_the_recovery(void **state)
+static void an_outage_is_reported_from_its_start_to_the_recovery(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, "x@2s r@4s");
     tiny_seek(1900);
     assert_caption("Orders are succeeding.");
@@ -36,9 +35,8 @@ static void an_outage_is_reported_from_its_start_to_the_recovery(void **state)
     assert_has(tiny_caption(), "Orders are succeeding. | ");
 }
 
-static void another_client_loses_writes(void **state)
+static void another_client_loses_writes(void **)
 {
-    (void)state;
     tiny_open(
         "machine m\n"
         "add store cache on m save=\"\"\n"
@@ -48,9 +46,8 @@ static void another_client_loses_writes(void **state)
     assert_has(tiny_caption(), "No request succeeds. | 10 writes were lost");
 }
 
-static void a_fault_is_called_harmless_after_a_second(void **state)
+static void a_fault_is_called_harmless_after_a_second(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "add store spare on redis-1 port=7000\n"
                         "action f \"Spare\" kill spare\n",
               "f@2s @2900ms");
@@ -59,9 +56,8 @@ static void a_fault_is_called_harmless_after_a_second(void **state)
     assert_has(tiny_caption(), "spare is down. The service still responds.");
 }
 
-static void more_than_twice_the_usual_latency_is_slow(void **state)
+static void more_than_twice_the_usual_latency_is_slow(void **)
 {
-    (void)state;
     tiny_open(SITE "action a \"A\" set web external=19ms\n"
                    "action b \"B\" set web external=26ms\n",
               "a@4s b@6s");
@@ -71,9 +67,8 @@ static void more_than_twice_the_usual_latency_is_slow(void **state)
     assert_has(tiny_caption(), "The service responds, but more slowly.");
 }
 
-static void the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault(void **state)
+static void the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault(void **)
 {
-    (void)state;
     tiny_open(SITE "at 1100ms set web external=30ms\n"
                    "at 1800ms set web external=10ms\n"
                    "action b \"B\" set web external=26ms\n",
@@ -86,9 +81,8 @@ static void the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault
     assert_caption("The service responds, but more slowly.");
 }
 
-static void a_redis_outage_is_explained_before_the_spare_that_caused_it(void **state)
+static void a_redis_outage_is_explained_before_the_spare_that_caused_it(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "machine redis-2\n"
                         "add store replica on redis-2 save=\"\" replicaof=cache\n"
                         "set cache repl-diskless-sync-delay=0 min-replicas-to-write=1\n"
@@ -99,9 +93,8 @@ static void a_redis_outage_is_explained_before_the_spare_that_caused_it(void **s
                "No replica confirms the master's writes. No order succeeds. The replica is down.");
 }
 
-static void a_redis_that_serves_needs_no_explanation(void **state)
+static void a_redis_that_serves_needs_no_explanation(void **)
 {
-    (void)state;
     struct explore_caption caption = {.detail = "stale"};
     tiny_open(SOLO_SHOP "view line\n");
     explore_report_state(&caption, tiny.model);
@@ -109,9 +102,8 @@ static void a_redis_that_serves_needs_no_explanation(void **state)
     assert_string_equal(caption.detail, "");
 }
 
-static void chat_users_are_counted_while_they_are_offline(void **state)
+static void chat_users_are_counted_while_they_are_offline(void **)
 {
-    (void)state;
     tiny_open(CHAT, "x@2s");
     tiny_seek(1900);
     assert_lacks(tiny_caption(), "offline");
@@ -123,9 +115,8 @@ static void chat_users_are_counted_while_they_are_offline(void **state)
     assert_has(tiny_caption(), "2 users are offline.");
 }
 
-static void the_longest_queue_is_named_before_an_unrelated_fault(void **state)
+static void the_longest_queue_is_named_before_an_unrelated_fault(void **)
 {
-    (void)state;
     tiny_open(SITE "set web maxThreads=1\n"
                    "add store spare on app-1\n"
                    "action a \"A\" set web external=300ms && kill spare\n",
@@ -134,9 +125,8 @@ static void the_longest_queue_is_named_before_an_unrelated_fault(void **state)
                    "Redis is down.");
 }
 
-static void a_loss_keeps_its_cause_after_a_later_fault(void **state)
+static void a_loss_keeps_its_cause_after_a_later_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT, "x@1s r@2s n@4s @7s");
     assert_has(tiny_caption(), "A network partition cuts off Redis. No order succeeds");
     assert_has(tiny_caption(), "10 orders were lost in a crash.");
@@ -144,9 +134,8 @@ static void a_loss_keeps_its_cause_after_a_later_fault(void **state)
     assert_has(tiny_caption(), "프로세스 강제 종료로 주문 10건이 유실됐습니다.");
 }
 
-static void a_stopped_app_is_an_outage_without_a_downtime_figure(void **state)
+static void a_stopped_app_is_an_outage_without_a_downtime_figure(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "action a \"App\" restart orders after 2s\n", "x@1s r@2s a@4s @5s");
     assert_has(tiny_caption(), "app is down. No order succeeds.");
     tiny_seek(9000);
@@ -154,9 +143,8 @@ static void a_stopped_app_is_an_outage_without_a_downtime_figure(void **state)
     assert_lacks(tiny_caption(), "downtime");
 }
 
-static void a_higher_load_is_no_shortage(void **state)
+static void a_higher_load_is_no_shortage(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "plot capacity orders.throughput \"Served\" of=orders.due\n"
                         "action a \"More\" set orders rate=100/s\n",
               "a@2s @2500ms");
@@ -166,25 +154,22 @@ static void a_higher_load_is_no_shortage(void **state)
     assert_false(sample->is_underserving);
 }
 
-static void a_broken_spare_is_not_named_beside_an_unexplained_slowdown(void **state)
+static void a_broken_spare_is_not_named_beside_an_unexplained_slowdown(void **)
 {
-    (void)state;
     tiny_open(SITE "add server spare on app-1\n"
                    "action a \"A\" set web external=50ms && kill spare\n",
               "a@4s @7s");
     assert_caption("The service responds, but more slowly.");
 }
 
-static void a_repeated_loss_is_told_apart_from_the_total(void **state)
+static void a_repeated_loss_is_told_apart_from_the_total(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, "x@1s r@2s x@5s @6s");
     assert_has(tiny_caption(), "40 orders were lost in all, the latest 30 in a crash.");
 }
 
-static void chance_and_timing_are_named_where_rows_are_compared(void **state)
+static void chance_and_timing_are_named_where_rows_are_compared(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "link app-1 redis-1 latency=1ms\n"
                         "action a \"A\" set app-1~redis-1 loss=1%\n",
               "a@1s @1500ms");
@@ -196,9 +181,8 @@ static void chance_and_timing_are_named_where_rows_are_compared(void **state)
     assert_has(tiny_caption(), "vary with fsync timing");
 }
 
-static void the_full_thread_pool_is_named(void **state)
+static void the_full_thread_pool_is_named(void **)
 {
-    (void)state;
     tiny_open("machine chat-1\n"
               "machine app-1\n"
               "add server chat on chat-1 stack=stomp websocket=yes inbound_threads=1\n"

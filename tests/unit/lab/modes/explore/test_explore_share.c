@@ -34,9 +34,8 @@ static const char *make_markdown(void)
 
 /* --- Arguments -------------------------------------------------------------------------------- */
 
-static void a_setting_turns_on_the_one_that_it_depends_on(void **state)
+static void a_setting_turns_on_the_one_that_it_depends_on(void **)
 {
-    (void)state;
     const char *const named[] = {"size=m", "fsync=always"};
     tiny_open(TINY_SHOP WITH_FSYNC WITH_SIZE, .skips_first_frame = true);
     assert_string_equal(parse("fsync=always size=m x@1s", NULL),
@@ -57,9 +56,8 @@ static void a_setting_turns_on_the_one_that_it_depends_on(void **state)
     assert_string_equal(parse("x@1s x@2s x@3s @2s", NULL), "x@1s x@2s @2s");
 }
 
-static void a_fix_is_kept_unless_something_is_compared(void **state)
+static void a_fix_is_kept_unless_something_is_compared(void **)
 {
-    (void)state;
     const struct {
         const char *arguments, *compared;
         enum fix_stage stage;
@@ -75,9 +73,8 @@ static void a_fix_is_kept_unless_something_is_compared(void **state)
     }
 }
 
-static void a_race_takes_an_order_and_no_times(void **state)
+static void a_race_takes_an_order_and_no_times(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE, "order=ABA", .skips_first_frame = true);
     assert_string_equal(make_link(), "outage explore 'tiny.lab' order=ABA");
     assert_string_equal(parse("@1s", NULL), "error");
@@ -87,17 +84,15 @@ static void a_race_takes_an_order_and_no_times(void **state)
     assert_int_equal(tiny.explore->position.tab, EXPERIMENT_NONE);
 }
 
-static void a_link_names_a_question_and_its_fields(void **state)
+static void a_link_names_a_question_and_its_fields(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,rate=5,question=rate,log=on,c@1s,@2s");
     assert_table("  Log   Lost\n  Off      5\n* On       0\n");
     assert_string_equal(make_address(), "explore=shop,question=rate,rate=5,log=on,c@1s");
 }
 
-static void a_link_with_a_wrong_question_or_field_says_which(void **state)
+static void a_link_with_a_wrong_question_or_field_says_which(void **)
 {
-    (void)state;
     tiny_open_home(LANGUAGE_EN, 80, 24);
     assert_false(open_link(tiny.lab, "#explore=shop,question=first,question=second"));
     assert_has(tiny.model->message, "first");
@@ -107,9 +102,8 @@ static void a_link_with_a_wrong_question_or_field_says_which(void **state)
 
 /* --- Links ------------------------------------------------------------------------------------ */
 
-static void a_link_has_the_shown_moment_and_the_address_has_the_whole_plan(void **state)
+static void a_link_has_the_shown_moment_and_the_address_has_the_whole_plan(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,disk=aof,x@2s&compare=load");
     tiny_seek(1500);
     assert_string_equal(make_address(), "explore=shop,disk=aof,x@2s&compare=load");
@@ -122,9 +116,8 @@ static void a_link_has_the_shown_moment_and_the_address_has_the_whole_plan(void 
     assert_has(make_link(), "aof,x@2s,@3s&");
 }
 
-static void a_link_reopens_the_stage_of_a_fix(void **state)
+static void a_link_reopens_the_stage_of_a_fix(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,x@2s,@3s&compare=load");
     tiny_press("F");
     assert_string_equal(make_address(), "explore=shop,x@2s,nothing@3s,@3s&compare=fixes");
@@ -137,18 +130,16 @@ static void a_link_reopens_the_stage_of_a_fix(void **state)
     assert_string_equal(make_address(), "explore=shop,x@2s,start@3s");
 }
 
-static void the_link_of_an_answer_omits_the_default_question(void **state)
+static void the_link_of_an_answer_omits_the_default_question(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,disk=aof&step=" TRADEOFFS_STEP);
     assert_string_equal(make_address(), "explore=shop&step=" TRADEOFFS_STEP);
     tiny_send_key("]");
     assert_string_equal(make_address(), "explore=shop,question=rate&step=" TRADEOFFS_STEP);
 }
 
-static void the_default_question_is_named_with_its_fields(void **state)
+static void the_default_question_is_named_with_its_fields(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "tradeoffs include rate questions/rate.lab default\n",
               .path = TINY_DATA "/lessons/experiments/shop.lab", .skips_first_frame = true);
     experiment_detect_built_in(tiny.explore->experiment);
@@ -157,9 +148,8 @@ static void the_default_question_is_named_with_its_fields(void **state)
     assert_has(make_address(), ",rate=5&step=");
 }
 
-static void a_file_is_shared_as_a_quoted_command(void **state)
+static void a_file_is_shared_as_a_quoted_command(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TROUBLE WITH_ANSWER, "fixes", .path = "-it's.lab");
     assert_false(explore_append_url_parameters(&TEXT(tiny.text), tiny.explore));
     tiny_press("y");
@@ -169,9 +159,8 @@ static void a_file_is_shared_as_a_quoted_command(void **state)
     assert_string_equal(make_link(), "outage explore './-it'\\''s.lab' --tradeoffs");
 }
 
-static void a_finished_clip_is_shared_without_a_moment(void **state)
+static void a_finished_clip_is_shared_without_a_moment(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "@200ms");
     assert_string_equal(make_link(), "outage explore 'tiny.lab' @0.2s");
     skip_to_result();
@@ -179,9 +168,8 @@ static void a_finished_clip_is_shared_without_a_moment(void **state)
     assert_has(make_markdown(), "\n\nReuse\n\n");
 }
 
-static void edits_are_shared_as_commands(void **state)
+static void edits_are_shared_as_commands(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE, "order=AB", .skips_first_frame = true);
     tiny.explore->position.uses_edits = true;
     text_add(&TEXT(tiny.explore->position.edits), "edit buy");
@@ -190,9 +178,8 @@ static void edits_are_shared_as_commands(void **state)
     assert_string_equal(make_link(), "outage explore 'tiny.lab'");
 }
 
-static void a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run(void **state)
+static void a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP);
     update_time(tiny.model, 100 * MS_NS);
     assert_string_equal(make_link(), "outage explore 'tiny.lab' @2s");
@@ -202,27 +189,24 @@ static void a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run(void *
 
 /* --- Markdown --------------------------------------------------------------------------------- */
 
-static void a_skipped_fault_keeps_its_own_name_in_the_heading(void **state)
+static void a_skipped_fault_keeps_its_own_name_in_the_heading(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT, "r@1s n@2s @2s", .skips_first_frame = true);
     assert_has(make_markdown(), "Repair at 1.0 s · Cut at 2.0 s");
     finish_frame(tiny.lab);
     assert_has(make_markdown(), "Repair at 1.0 s · Cut at 2.0 s");
 }
 
-static void an_answer_can_be_copied_while_no_setting_is_visible(void **state)
+static void an_answer_can_be_copied_while_no_setting_is_visible(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_ANSWER, .hidden.controls = 1);
     assert_false(explore_shows_table(tiny.model));
     tradeoffs_open(tiny.model);
     assert_true(explore_shows_table(tiny.model));
 }
 
-static void markdown_names_the_other_settings_the_faults_and_the_moment(void **state)
+static void markdown_names_the_other_settings_the_faults_and_the_moment(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_RATE WITH_SIZE, "size=m x@1s x@1.5s r@2s @2.5s", "rate",
               .skips_first_frame = true);
     tiny_press("Y");
@@ -240,18 +224,16 @@ static void markdown_names_the_other_settings_the_faults_and_the_moment(void **s
                "`outage explore 'tiny.lab' size=m x@1s x@1.5s r@2s @2.5s`\n\n\n");
 }
 
-static void markdown_omits_what_its_rows_compare(void **state)
+static void markdown_omits_what_its_rows_compare(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TROUBLE, "disk=aof x@2s @3s");
     assert_has(make_markdown(), "\nDisk · Crash at 2.0 s · Figures");
     tiny_press("F");
     assert_has(make_markdown(), " · Disk: AOF · Crash at 2.0 s · Figures");
 }
 
-static void the_markdown_of_an_answer_ends_with_its_url(void **state)
+static void the_markdown_of_an_answer_ends_with_its_url(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop&step=" TRADEOFFS_STEP);
     setenv("OUTAGE_PAGE", "https://example.org/", 1);
     make_markdown();
@@ -261,9 +243,8 @@ static void the_markdown_of_an_answer_ends_with_its_url(void **state)
 }
 
 /* Two requests of two lines have six orders, and only the two serial ones are safe. */
-static void the_table_of_a_race_counts_its_orders(void **state)
+static void the_table_of_a_race_counts_its_orders(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE ONE_ROW);
     assert_lacks(strstr(tiny_table(), "Usual") + 1, "Usual");
     tiny_open(STOCK_RACE);
@@ -278,9 +259,8 @@ static void the_table_of_a_race_counts_its_orders(void **state)
 
 /* --- The sandbox ------------------------------------------------------------------------------ */
 
-static void the_sandbox_gets_the_past_and_escape_returns_to_the_moment(void **state)
+static void the_sandbox_gets_the_past_and_escape_returns_to_the_moment(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_CUT "view disk\n", "x@1s n@3s");
     tiny_seek(2000);
     tiny.model->slices = true;
@@ -300,9 +280,8 @@ static void the_sandbox_gets_the_past_and_escape_returns_to_the_moment(void **st
     assert_false(explore_resume(tiny.model));
 }
 
-static void a_colon_opens_the_sandbox_prompt_at_the_same_moment(void **state)
+static void a_colon_opens_the_sandbox_prompt_at_the_same_moment(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, .skips_first_frame = true);
     tiny_press(":");
     assert_non_null(tiny.model->asking);
@@ -311,9 +290,8 @@ static void a_colon_opens_the_sandbox_prompt_at_the_same_moment(void **state)
     assert_clock("2000 playing");
 }
 
-static void the_sandbox_inherits_the_charts_in_both_languages(void **state)
+static void the_sandbox_inherits_the_charts_in_both_languages(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "plot lost orders.acked \"Bills\" ko=\"청구\"\n"
                         "plot capacity orders.throughput \"Rate\" of=orders.acked\n"
                         "plot latency cache.up \"Up\" of=7\n");
@@ -331,9 +309,8 @@ static void the_sandbox_inherits_the_charts_in_both_languages(void **state)
     assert_string_equal(live_panel_get_inherited(tiny.model)->probes.names[0], "");
 }
 
-static void the_sandbox_knows_when_each_command_of_a_fix_runs(void **state)
+static void the_sandbox_knows_when_each_command_of_a_fix_runs(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE "also after 500ms set orders value=1B\n",
               "start@500ms x@1s start@2s @3s");
     tiny_press("s");
@@ -343,16 +320,13 @@ static void the_sandbox_knows_when_each_command_of_a_fix_runs(void **state)
     assert_int_equal(fixes->times_ns[1], 2500 * MS_NS);
 }
 
-static void refuse_sandbox(struct model *model, const char *path, const char *script)
+static void refuse_sandbox(struct model *model, const char *, const char *)
 {
-    (void)path;
-    (void)script;
     explore_resume(model);
 }
 
-static void explore_stays_if_the_sandbox_cannot_open(void **state)
+static void explore_stays_if_the_sandbox_cannot_open(void **)
 {
-    (void)state;
     static const struct explore_host host = {.open_sandbox = refuse_sandbox};
     tiny_open(SOLO_SHOP, "@1s");
     tiny.explore->host = &host;
@@ -361,9 +335,8 @@ static void explore_stays_if_the_sandbox_cannot_open(void **state)
     assert_null(live_panel_get_inherited(tiny.model));
 }
 
-static void the_sandbox_opens_before_a_fault_that_a_skip_has_not_reached(void **state)
+static void the_sandbox_opens_before_a_fault_that_a_skip_has_not_reached(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, "x@3s");
     tiny_seek(1000);
     tiny_send_key("Enter");

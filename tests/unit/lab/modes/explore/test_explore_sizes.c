@@ -109,9 +109,8 @@ static void assert_fits_during_and_after_run(struct lab *lab)
     assert_screen_fits_all_sizes(lab);
 }
 
-static void every_stop_of_every_tour_fits(void **state)
+static void every_stop_of_every_tour_fits(void **)
 {
-    (void)state;
     for (uint32_t number = 1; number <= LESSONS; number++) {
         if (!is_lesson_tested(number))
             continue;
@@ -159,10 +158,9 @@ static void check_stepper_screens(struct lab *lab)
     }
 }
 
-static void every_screen_reached_by_the_main_button_fits(void **state)
+static void every_screen_reached_by_the_main_button_fits(void **)
 {
     struct lab *home = open_lab(LANGUAGE_EN);
-    (void)state;
     for (uint32_t number = 1; number <= LESSONS; number++) {
         const struct lesson *lesson = home_of(&home->model)->lessons[lesson_numbered(home, number)];
         if (!is_lesson_tested(number) || !lesson_has_experiment(lesson))
@@ -181,10 +179,9 @@ static void every_screen_reached_by_the_main_button_fits(void **state)
 }
 
 /* No lesson has this topic's first tour, so the tests above reach neither it nor its scenes. */
-static void the_replication_topic_fits(void **state)
+static void the_replication_topic_fits(void **)
 {
     struct lab *lab = open_experiment("replication", LANGUAGE_EN, 120, 40);
-    (void)state;
     check_main_button_screens(lab);
     for (int stop = 0; stop < explore_get_state(&lab->model)->tour->stop_count; stop++) {
         explore_go_to_tour_stop(&lab->model, stop);

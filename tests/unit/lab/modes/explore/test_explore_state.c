@@ -51,9 +51,8 @@ static const struct explore_row *compute_row(const char *arguments)
 
 /* --- Finished rows ---------------------------------------------------------------------------- */
 
-static void a_finished_row_is_not_run_again(void **state)
+static void a_finished_row_is_not_run_again(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "until \"orders.acked >= 30\"\n", .skips_first_frame = true);
     assert_null(find_row(0));
     request_rows(1000, 0);
@@ -68,9 +67,8 @@ static void a_finished_row_is_not_run_again(void **state)
     assert_null(find_row(1000));
 }
 
-static void the_least_recently_requested_row_is_evicted(void **state)
+static void the_least_recently_requested_row_is_evicted(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP, .skips_first_frame = true);
     for (int i = 2; i <= EXPLORE_CACHED_ROWS; i++)
         request_rows(1, (uint64_t)i);
@@ -81,9 +79,8 @@ static void the_least_recently_requested_row_is_evicted(void **state)
     assert_non_null(find_row(3));
 }
 
-static void a_run_continues_only_while_it_is_wanted_and_delays_no_first_row(void **state)
+static void a_run_continues_only_while_it_is_wanted_and_delays_no_first_row(void **)
 {
-    (void)state;
     const uint64_t long_ms = 900000;
     tiny_open(SOLO_SHOP, .skips_first_frame = true);
     request_rows(1, 1);
@@ -101,9 +98,8 @@ static void a_run_continues_only_while_it_is_wanted_and_delays_no_first_row(void
     assert_null(find_row(long_ms));
 }
 
-static void a_delayed_command_may_fail_only_after_a_second_fault(void **state)
+static void a_delayed_command_may_fail_only_after_a_second_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "action a \"A\" set orders value=1B && after 1s kill cache && after 2s "
                         "kill cache\n" WITH_SLOW_DISK,
               .skips_first_frame = true);
@@ -111,9 +107,8 @@ static void a_delayed_command_may_fail_only_after_a_second_fault(void **state)
     assert_null(compute_row("d@1s a@1s")->result.error.id);
 }
 
-static void a_search_runs_trials_until_it_finds_the_capacity(void **state)
+static void a_search_runs_trials_until_it_finds_the_capacity(void **)
 {
-    (void)state;
     tiny_open("machine chat-1\n"
               "machine app-1\n"
               "add server chat on chat-1 stack=netty websocket=yes maxConnections=6\n"
@@ -135,9 +130,8 @@ static void a_search_runs_trials_until_it_finds_the_capacity(void **state)
 
 /* --- Live rows and the picture ---------------------------------------------------------------- */
 
-static void a_preview_runs_only_the_selected_row(void **state)
+static void a_preview_runs_only_the_selected_row(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP, .skips_first_frame = true);
     assert_int_equal(tiny.player->row_count, 2);
     assert_int_equal(tiny.explore->rows.requested_count, 0);
@@ -145,17 +139,15 @@ static void a_preview_runs_only_the_selected_row(void **state)
     assert_int_equal(tiny.player->row_count, 1);
 }
 
-static void a_story_runs_only_its_own_row(void **state)
+static void a_story_runs_only_its_own_row(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TROUBLE);
     tiny_send_key("F");
     assert_int_equal(tiny.player->row_count, 1);
 }
 
-static void only_listed_values_run_and_a_preview_omits_those_of_a_stop(void **state)
+static void only_listed_values_run_and_a_preview_omits_those_of_a_stop(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_TOUR, .compared = "size", .skips_first_frame = true);
     assert_int_equal(tiny.player->row_count, 2);
     explore_go_to_tour_stop(tiny.model, 2);
@@ -165,9 +157,8 @@ static void only_listed_values_run_and_a_preview_omits_those_of_a_stop(void **st
     assert_int_equal(tiny.player->row_count, 1);
 }
 
-static void a_row_has_no_figures_while_it_catches_up(void **state)
+static void a_row_has_no_figures_while_it_catches_up(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE);
     assert_false(explore_is_computing(tiny.explore));
     tiny.model->redraw = false;
@@ -177,9 +168,8 @@ static void a_row_has_no_figures_while_it_catches_up(void **state)
     assert_int_equal(explore_find_value_row(tiny.explore, 1)->state, EXPLORE_ROW_RUNNING);
 }
 
-static void a_run_records_for_every_picture_that_it_may_show(void **state)
+static void a_run_records_for_every_picture_that_it_may_show(void **)
 {
-    (void)state;
     const unsigned expected = picture_named("waterfall")->required_records;
     assert_true(expected);
     tiny_open(CLIP_SITE "view map\n", .skips_first_frame = true);
@@ -192,9 +182,8 @@ static void a_run_records_for_every_picture_that_it_may_show(void **state)
     assert_int_equal(tiny.player->rows[0]->record_flags & expected, expected);
 }
 
-static void the_picture_gets_the_first_fault_the_scale_and_the_beat(void **state)
+static void the_picture_gets_the_first_fault_the_scale_and_the_beat(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "at-risk cache.at_risk_power\n"
                                        "length 40s\n",
               "d@1s d@2s");
@@ -217,9 +206,8 @@ static void the_picture_gets_the_first_fault_the_scale_and_the_beat(void **state
     assert_int_equal(frame.animation_tick, 1);
 }
 
-static void a_selected_item_replaces_the_detail_of_a_stop(void **state)
+static void a_selected_item_replaces_the_detail_of_a_stop(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE "tour start t\n"
                         "tour stop \"One.\"\n"
                         "tour button \"Off\" reuse=off show=packets\n"
@@ -238,9 +226,8 @@ static void a_selected_item_replaces_the_detail_of_a_stop(void **state)
     assert_int_equal(frame.selected, 1);
 }
 
-static void the_picture_counts_in_its_own_unit_or_in_that_of_the_client(void **state)
+static void the_picture_counts_in_its_own_unit_or_in_that_of_the_client(void **)
 {
-    (void)state;
     tiny_open("machine m\n"
               "add store cache on m\n"
               "add client app on m to=cache rate=1/s\n" ONE_ROW TINY_DISK
@@ -255,9 +242,8 @@ static void the_picture_counts_in_its_own_unit_or_in_that_of_the_client(void **s
 
 /* --- Switching and closing -------------------------------------------------------------------- */
 
-static void an_included_question_starts_afresh_and_its_parent_is_restored(void **state)
+static void an_included_question_starts_afresh_and_its_parent_is_restored(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,disk=aof,x@1s,@3s&compare=load");
     tiny_press("Down");
     tiny.explore->hidden.actions = 1;
@@ -280,9 +266,8 @@ static void an_included_question_starts_afresh_and_its_parent_is_restored(void *
     assert_int_equal(tiny.explore->hidden.actions, 1);
 }
 
-static void a_link_to_an_included_question_leaves_the_tour_to_its_parent(void **state)
+static void a_link_to_an_included_question_leaves_the_tour_to_its_parent(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate");
     assert_null(tiny.explore->tour);
     tiny.explore->is_on_path = true;
@@ -293,9 +278,8 @@ static void a_link_to_an_included_question_leaves_the_tour_to_its_parent(void **
     assert_clock("2000 playing");
 }
 
-static void new_numbers_run_the_answer_again(void **state)
+static void new_numbers_run_the_answer_again(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate&step=" TRADEOFFS_STEP);
     tiny_press("Up e 5 Enter");
     assert_shows(tiny.lab, "Without a log, 5 orders are lost.");
@@ -305,9 +289,8 @@ static void new_numbers_run_the_answer_again(void **state)
     assert_null(tiny.model->asking);
 }
 
-static void opening_an_experiment_resets_the_previous_one(void **state)
+static void opening_an_experiment_resets_the_previous_one(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP);
     tiny_press("x C");
     tiny.model->redraw = false;
@@ -321,9 +304,8 @@ static void opening_an_experiment_resets_the_previous_one(void **state)
     assert_null(tiny.explore->experiment);
 }
 
-static void nothing_runs_behind_another_screen(void **state)
+static void nothing_runs_behind_another_screen(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_ANSWER);
     tiny.model->screen = screens[0];
     assert_false(explore_listener.moves(tiny.model));
@@ -341,9 +323,8 @@ static size_t count_heap_bytes(void)
 }
 
 /* The first round fills the caches. The margin is for the small blocks that malloc keeps. */
-static void closing_frees_the_experiment_and_all_its_runs(void **state)
+static void closing_frees_the_experiment_and_all_its_runs(void **)
 {
-    (void)state;
     size_t bytes[2];
     for (int i = 0; i < 2; i++) {
         tiny_open(SOLO_SHOP);
@@ -360,9 +341,8 @@ static void closing_frees_the_experiment_and_all_its_runs(void **state)
 
 /* --- Races ------------------------------------------------------------------------------------ */
 
-static void a_race_asks_for_frames_until_its_table_is_complete(void **state)
+static void a_race_asks_for_frames_until_its_table_is_complete(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE, .skips_first_frame = true);
     assert_true(update_wants_frames(tiny.model));
     tiny.model->redraw = false;
@@ -372,9 +352,8 @@ static void a_race_asks_for_frames_until_its_table_is_complete(void **state)
     assert_int_equal(tiny.player->row_count, 0);
 }
 
-static void each_stop_of_a_race_plays_its_order_once(void **state)
+static void each_stop_of_a_race_plays_its_order_once(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE ONE_ROW RACE_TOUR, .starts_tour = true);
     assert_false(explore_can_leave_tour(tiny.model));
     explore_open_menu(tiny.model);
@@ -393,9 +372,8 @@ static void each_stop_of_a_race_plays_its_order_once(void **state)
     assert_false(update_wants_frames(tiny.model));
 }
 
-static void a_preview_of_a_race_plays_its_stop_without_rows(void **state)
+static void a_preview_of_a_race_plays_its_stop_without_rows(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE RACE_TOUR, .starts_tour = true, .skips_first_frame = true);
     explore_enter_preview_mode(tiny.model);
     assert_int_equal(tiny.player->row_count, 0);
@@ -403,9 +381,8 @@ static void a_preview_of_a_race_plays_its_stop_without_rows(void **state)
     assert_string_equal(tiny.explore->stepper->autoplay_order, "aabb");
 }
 
-static void returning_to_the_row_of_a_stop_plays_its_order_again(void **state)
+static void returning_to_the_row_of_a_stop_plays_its_order_again(void **)
 {
-    (void)state;
     tiny_open(STOCK_RACE ONE_ROW "value other \"Other\" set shop maxThreads=9\n" RACE_TOUR,
               .starts_tour = true, .skips_first_frame = true);
     explore_go_to_tour_stop(tiny.model, 1);

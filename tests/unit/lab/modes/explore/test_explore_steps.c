@@ -15,9 +15,8 @@ static const char *describe_progress(bool is_short)
 
 /* --- Free play -------------------------------------------------------------------------------- */
 
-static void enter_takes_the_fault_and_then_replays_it_with_each_value(void **state)
+static void enter_takes_the_fault_and_then_replays_it_with_each_value(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "speed x1\n");
     press_button("Crash");
     skip_to_result();
@@ -28,9 +27,8 @@ static void enter_takes_the_fault_and_then_replays_it_with_each_value(void **sta
     assert_main_button("Replay with None");
 }
 
-static void enter_visits_the_next_setting_but_no_typed_value(void **state)
+static void enter_visits_the_next_setting_but_no_typed_value(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_RATE);
     press_button("Replay with AOF");
     press_button("Next setting: Rate");
@@ -38,9 +36,8 @@ static void enter_visits_the_next_setting_but_no_typed_value(void **state)
     assert_main_button("Replay");
 }
 
-static void enter_suggests_only_a_fault_that_is_listed_possible_and_no_surprise(void **state)
+static void enter_suggests_only_a_fault_that_is_listed_possible_and_no_surprise(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP "action a \"Later\" later kill cache\n"
                         "action b \"Unlisted\" unlisted kill cache\n"
                         "action c \"With AOF\" when=disk:aof kill cache\n" WITH_CUT);
@@ -48,9 +45,8 @@ static void enter_suggests_only_a_fault_that_is_listed_possible_and_no_surprise(
     assert_plan("n@0s");
 }
 
-static void the_answer_follows_the_last_value(void **state)
+static void the_answer_follows_the_last_value(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_ANSWER, "x@1s @3s");
     assert_main_button("Replay with AOF");
     tiny_press("Down");
@@ -58,18 +54,16 @@ static void the_answer_follows_the_last_value(void **state)
     assert_true(tradeoffs_is_open(tiny.explore));
 }
 
-static void undo_is_not_offered_for_a_fix_that_a_link_has_left_behind(void **state)
+static void undo_is_not_offered_for_a_fix_that_a_link_has_left_behind(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s x@3s", .skips_first_frame = true);
     assert_false(explore_can_undo(tiny.model));
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s", "mode", .skips_first_frame = true);
     assert_false(explore_can_undo(tiny.model));
 }
 
-static void a_kept_fix_leads_to_the_next_step(void **state)
+static void a_kept_fix_leads_to_the_next_step(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s @5s");
     assert_main_button("Start over");
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s @5s", .is_in_lesson = true);
@@ -80,9 +74,8 @@ static void a_kept_fix_leads_to_the_next_step(void **state)
     assert_tabs("disk(*None AOF)");
 }
 
-static void the_korean_particle_follows_the_last_syllable(void **state)
+static void the_korean_particle_follows_the_last_syllable(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"추가", "추가로 다시 실행"},
                                            {"파일", "파일로 다시 실행"},
                                            {"모두 끔", "모두 끔으로 다시 실행"},
@@ -105,9 +98,8 @@ static void the_korean_particle_follows_the_last_syllable(void **state)
 
 /* --- Scenes ----------------------------------------------------------------------------------- */
 
-static void scenes_play_their_values_in_a_cycle(void **state)
+static void scenes_play_their_values_in_a_cycle(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_SCENES);
     press_button("Crash");
     assert_plan("x@2s");
@@ -122,9 +114,8 @@ static void scenes_play_their_values_in_a_cycle(void **state)
     assert_tabs("disk(*None AOF) size");
 }
 
-static void joining_a_scene_keeps_the_other_settings(void **state)
+static void joining_a_scene_keeps_the_other_settings(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_RATE WITH_SCENES WITH_ANSWER, "rate=5 size=m", "size");
     press_button("Sizes");
     assert_plan("disk=aof size=m rate=5");
@@ -133,17 +124,15 @@ static void joining_a_scene_keeps_the_other_settings(void **state)
     assert_main_button("Crash");
 }
 
-static void a_scene_replaces_other_faults(void **state)
+static void a_scene_replaces_other_faults(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_CUT WITH_SCENES, "size=m n@1s @3s");
     press_button("Replay: A crash");
     assert_plan("size=m x@1s");
 }
 
-static void a_scene_is_replayed_if_it_needs_more_than_one_possible_fault(void **state)
+static void a_scene_is_replayed_if_it_needs_more_than_one_possible_fault(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_CUT "scene disk \"Both\" x@1s n@2s\n", .skips_first_frame = true);
     assert_main_button("Replay: Both");
     tiny_open(TINY_SHOP "scene disk \"Hidden\" x@1s\n", .hidden.actions = 1,
@@ -153,17 +142,15 @@ static void a_scene_is_replayed_if_it_needs_more_than_one_possible_fault(void **
     assert_main_button("Replay: Clip");
 }
 
-static void a_scene_injects_its_own_fault(void **state)
+static void a_scene_injects_its_own_fault(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_CUT "scene disk \"A cut\" n@1s\n");
     press_button("Cut");
     assert_plan("n@2s");
 }
 
-static void the_entered_scene_wins_over_an_earlier_one_that_also_fits(void **state)
+static void the_entered_scene_wins_over_an_earlier_one_that_also_fits(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "scene disk:none \"First\"\n"
                                   "scene disk \"Second\" disk=none size=m\n"
                                   "scene size \"Third\"\n");
@@ -176,9 +163,8 @@ static void the_entered_scene_wins_over_an_earlier_one_that_also_fits(void **sta
 
 /* --- Tours ------------------------------------------------------------------------------------ */
 
-static void a_tour_reveals_rows_and_faults_as_it_reaches_them(void **state)
+static void a_tour_reveals_rows_and_faults_as_it_reaches_them(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_CUT WITH_TOUR, .starts_tour = true);
     assert_tabs("");
     assert_table("");
@@ -194,9 +180,8 @@ static void a_tour_reveals_rows_and_faults_as_it_reaches_them(void **state)
     assert_string_equal(describe_progress(true), "3/3");
 }
 
-static void a_fault_at_another_time_leaves_the_stop(void **state)
+static void a_fault_at_another_time_leaves_the_stop(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .starts_tour = true);
     tiny_press("Enter x");
     assert_plan("x@2s");
@@ -205,9 +190,8 @@ static void a_fault_at_another_time_leaves_the_stop(void **state)
     assert_plan("x@3s");
 }
 
-static void enter_and_t_resume_a_tour_that_was_left(void **state)
+static void enter_and_t_resume_a_tour_that_was_left(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_SIZE WITH_TOUR, .starts_tour = true);
     tiny_press("Enter Enter T");
     assert_tabs("disk(*None AOF) size");
@@ -218,9 +202,8 @@ static void enter_and_t_resume_a_tour_that_was_left(void **state)
     assert_string_equal(describe_progress(true), "2/3");
 }
 
-static void a_tour_hides_its_values_and_keeps_its_picture_only_at_its_stops(void **state)
+static void a_tour_hides_its_values_and_keeps_its_picture_only_at_its_stops(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "tour start t view=disk\n"
                                   "tour hide size:m\n"
                                   "tour stop \"One.\"\n"
@@ -234,16 +217,14 @@ static void a_tour_hides_its_values_and_keeps_its_picture_only_at_its_stops(void
     assert_string_equal(explore_get_current_picture(tiny.explore)->name, "disk");
 }
 
-static void a_tour_without_a_picture_uses_that_of_the_experiment(void **state)
+static void a_tour_without_a_picture_uses_that_of_the_experiment(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "view disk\n" WITH_TOUR, .starts_tour = true, .skips_first_frame = true);
     assert_string_equal(explore_get_current_picture(tiny.explore)->name, "disk");
 }
 
-static void the_selected_row_is_listed_even_if_the_tour_has_not_revealed_it(void **state)
+static void the_selected_row_is_listed_even_if_the_tour_has_not_revealed_it(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "tour start t\n"
                                   "tour stop \"One.\"\n"
                                   "tour button \"M\" size=m\n"
@@ -253,9 +234,8 @@ static void the_selected_row_is_listed_even_if_the_tour_has_not_revealed_it(void
     assert_tabs("size(S M? *L)");
 }
 
-static void returning_to_a_stop_does_not_skip_to_a_next_one_with_the_same_run(void **state)
+static void returning_to_a_stop_does_not_skip_to_a_next_one_with_the_same_run(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP "tour start t compare=disk\n"
                         "tour stop \"One.\"\n"
                         "tour button \"On\" compare=disk\n"
@@ -269,9 +249,8 @@ static void returning_to_a_stop_does_not_skip_to_a_next_one_with_the_same_run(vo
     assert_main_button("Replay with AOF");
 }
 
-static void only_the_row_of_the_next_button_is_hidden(void **state)
+static void only_the_row_of_the_next_button_is_hidden(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "tour start t compare=size\n"
                                   "tour stop \"One.\"\n"
                                   "tour button \"AOF\" disk=aof\n"
@@ -287,9 +266,8 @@ static void only_the_row_of_the_next_button_is_hidden(void **state)
     assert_tabs("disk(None *AOF) size");
 }
 
-static void a_tour_button_with_a_fix_opens_the_choice(void **state)
+static void a_tour_button_with_a_fix_opens_the_choice(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE "tour start t x@2s\n"
                                      "tour stop \"Down.\" moment=3s\n"
                                      "tour button \"Fix it\" start@3s\n"
@@ -302,9 +280,8 @@ static void a_tour_button_with_a_fix_opens_the_choice(void **state)
     assert_true(explore_shows_table(tiny.model));
 }
 
-static void the_last_stop_ticks_the_tour_and_leads_to_the_answer(void **state)
+static void the_last_stop_ticks_the_tour_and_leads_to_the_answer(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop&step=try");
     tiny_press("T T");
     assert_false(path_has_seen(tiny.model, PATH_TOUR, 0, 0));
@@ -325,27 +302,24 @@ static void the_last_stop_ticks_the_tour_and_leads_to_the_answer(void **state)
 
 /* --- Lessons ---------------------------------------------------------------------------------- */
 
-static void a_lesson_goes_on_after_one_setting_and_ignores_scenes(void **state)
+static void a_lesson_goes_on_after_one_setting_and_ignores_scenes(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "scene disk \"Scene\" size=m\n", .is_in_lesson = true);
     press_button("Replay with AOF");
     press_button("Guess");
     assert_int_equal(tiny.next_step_count, 1);
 }
 
-static void a_lesson_goes_on_after_its_tour(void **state)
+static void a_lesson_goes_on_after_its_tour(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .is_in_lesson = true);
     explore_go_to_tour_stop(tiny.model, 2);
     tiny_press("R");
     assert_main_button("Guess");
 }
 
-static void after_its_questions_a_lesson_returns_to_the_answer(void **state)
+static void after_its_questions_a_lesson_returns_to_the_answer(void **)
 {
-    (void)state;
     static struct explore_host host;
     tiny_open(TINY_SHOP WITH_ANSWER, .is_in_lesson = true);
     host = *tiny.explore->host;
@@ -356,9 +330,8 @@ static void after_its_questions_a_lesson_returns_to_the_answer(void **state)
     assert_int_equal(tiny.next_step_count, 0);
 }
 
-static void hidden_items_add_up(void **state)
+static void hidden_items_add_up(void **)
 {
-    (void)state;
     struct explore_options options = {0};
     explore_hide(&options, &(struct experiment_mask){1, 1, 1, {[1] = 2}});
     explore_hide(&options, &(struct experiment_mask){4, 2, 4, {[1] = 4}});
@@ -371,9 +344,8 @@ static void hidden_items_add_up(void **state)
     assert_table("  Size   Acked\n* S         20\n");
 }
 
-static void without_any_visible_setting_enter_replays(void **state)
+static void without_any_visible_setting_enter_replays(void **)
 {
-    (void)state;
     tiny_open(CALM_SHOP, .hidden.controls = 1);
     assert_main_button("Replay");
 }

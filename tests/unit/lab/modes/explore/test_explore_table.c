@@ -18,12 +18,11 @@ static int count_bar_cells(struct lab *lab, const char *label)
     return cells;
 }
 
-static void a_tour_keeps_its_height_and_shows_only_what_it_needs(void **state)
+static void a_tour_keeps_its_height_and_shows_only_what_it_needs(void **)
 {
     struct lab *lab = open_experiment("replication", LANGUAGE_EN, 120, 40);
     const struct explore *explore = explore_get_state(&lab->model);
     struct ui_button buttons[EXPLORE_BUTTONS];
-    (void)state;
     type(lab, "T");
     const int height = explore_count_table_rows(&lab->model, &lab->canvas, true);
     for (int stop = 1; stop < explore->tour->stop_count; stop++) {
@@ -45,10 +44,9 @@ static void a_tour_keeps_its_height_and_shows_only_what_it_needs(void **state)
     close_lab(lab);
 }
 
-static void an_outages_bars_grow_and_include_waiting_requests(void **state)
+static void an_outages_bars_grow_and_include_waiting_requests(void **)
 {
     struct lab *lab = open_experiment("replication", LANGUAGE_EN, 120, 40);
-    (void)state;
     type(lab, "F");
     for (int i = 0; i < 4; i++) {
         press(lab, KEY_CODE_ENTER);
@@ -66,10 +64,9 @@ static void an_outages_bars_grow_and_include_waiting_requests(void **state)
     close_lab(lab);
 }
 
-static void a_second_outage_is_down_before_it_counts_as_downtime(void **state)
+static void a_second_outage_is_down_before_it_counts_as_downtime(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=spof,servers=two,balancers=two,caches=replica,"
                                "databases=failover,high@8.6s,5@10.6s,1@26.9s,4@30s,@31.2s"));
     finish_frame(lab);
@@ -77,9 +74,8 @@ static void a_second_outage_is_down_before_it_counts_as_downtime(void **state)
     close_lab(lab);
 }
 
-static void a_row_that_cannot_simulate_a_fault_says_why(void **state)
+static void a_row_that_cannot_simulate_a_fault_says_why(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "action f \"Freeze\" when=disk:none pause cache\n"
                         "applies unsupported \"An AOF cannot freeze\"\n",
               "f@1s @2s");
@@ -90,9 +86,8 @@ static void a_row_that_cannot_simulate_a_fault_says_why(void **state)
     assert_has(tiny.text, "-   (An AOF cannot freeze)");
 }
 
-static void a_row_whose_fault_hit_another_target_says_so(void **state)
+static void a_row_whose_fault_hit_another_target_says_so(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "add store spare on app-1\n"
                         "action-role victim \"the spare\" when=disk:aof spare\n"
                         "action-role victim \"Redis\" cache\n"
@@ -103,9 +98,8 @@ static void a_row_whose_fault_hit_another_target_says_so(void **state)
     assert_lacks(find_row(tiny.lab, "○ AOF"), "other target");
 }
 
-static void a_row_is_down_as_soon_as_the_caption_says_so(void **state)
+static void a_row_is_down_as_soon_as_the_caption_says_so(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "measure world.downtime \"Downtime\"\n", "x@2s @2600ms");
     assert_has(tiny_caption(), "No order succeeds");
     assert_has(find_row(tiny.lab, "○ AOF"), "still down");

@@ -5,9 +5,8 @@
 
 /* --- Captions --------------------------------------------------------------------------------- */
 
-static void a_headline_quotes_settings_and_figures_of_the_present(void **state)
+static void a_headline_quotes_settings_and_figures_of_the_present(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "headline \"{disk} has {orders.acked} orders. It lost {orders.lost}.\"\n");
     assert_caption("None has 20 orders. | It lost 0.");
     tiny_seek(3000);
@@ -15,9 +14,8 @@ static void a_headline_quotes_settings_and_figures_of_the_present(void **state)
     assert_caption("AOF has 30 orders. | It lost 0.");
 }
 
-static void a_caption_waits_for_the_figure_that_it_quotes(void **state)
+static void a_caption_waits_for_the_figure_that_it_quotes(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "phase \"Phase {orders.latency_p99}.\"\n"
                         "headline \"It takes {orders.latency_p99}.\"\n",
               "@10ms");
@@ -27,9 +25,8 @@ static void a_caption_waits_for_the_figure_that_it_quotes(void **state)
     assert_has(tiny_caption(), "It takes");
 }
 
-static void a_phase_precedes_the_headline_of_a_fault(void **state)
+static void a_phase_precedes_the_headline_of_a_fault(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "phase after=x \"Failing. {orders.failed} so far.\"\n"
                         "headline after=x \"Down for {~world.downtime}.\"\n",
               "x@2s @3900ms");
@@ -38,9 +35,8 @@ static void a_phase_precedes_the_headline_of_a_fault(void **state)
     assert_caption("Down for 1.9 s+.");
 }
 
-static void a_run_with_an_outcome_concludes_only_then(void **state)
+static void a_run_with_an_outcome_concludes_only_then(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "phase last=none \"Wait.\"\n"
                         "headline \"Done.\"\n");
     assert_caption("Wait.");
@@ -48,9 +44,8 @@ static void a_run_with_an_outcome_concludes_only_then(void **state)
     assert_caption("Done.");
 }
 
-static void a_headline_that_has_lapsed_neither_returns_nor_is_replaced(void **state)
+static void a_headline_that_has_lapsed_neither_returns_nor_is_replaced(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "at 4s set orders rate=20/s\n"
                                        "at 6s set orders rate=10/s\n"
                                        "headline after=d if=\"orders.throughput < 15\" \"Calm.\"\n"
@@ -63,9 +58,8 @@ static void a_headline_that_has_lapsed_neither_returns_nor_is_replaced(void **st
     assert_has(tiny_caption(), "Orders are succeeding.");
 }
 
-static void only_a_line_for_the_latest_action_replaces_a_settled_headline(void **state)
+static void only_a_line_for_the_latest_action_replaces_a_settled_headline(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "headline last=x if=\"orders.failed > 35\" \"Last.\"\n"
                         "headline after=x if=\"orders.failed > 25\" \"Many.\"\n"
                         "headline after=x \"Few.\"\n",
@@ -75,27 +69,24 @@ static void only_a_line_for_the_latest_action_replaces_a_settled_headline(void *
     assert_caption("Last.");
 }
 
-static void without_a_fault_the_headline_follows_the_present(void **state)
+static void without_a_fault_the_headline_follows_the_present(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "headline if=\"orders.acked > 45\" \"Many.\"\n"
                         "headline \"Few.\"\n",
               "@5s");
     assert_caption("Many.");
 }
 
-static void a_headline_may_conclude_before_the_run_has_settled(void **state)
+static void a_headline_may_conclude_before_the_run_has_settled(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "moment 1s\n"
                         "headline after=x if=\"cache.up == 0\" \"Down.\"\n",
               "x@1s @2500ms");
     assert_caption("Down.");
 }
 
-static void a_headline_ends_with_the_outage_that_it_describes(void **state)
+static void a_headline_ends_with_the_outage_that_it_describes(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "at 4s start cache\n"
                         "headline after=x \"Down.\"\n",
               "x@1s @3500ms");
@@ -104,9 +95,8 @@ static void a_headline_ends_with_the_outage_that_it_describes(void **state)
     assert_has(tiny_caption(), "10 orders were lost");
 }
 
-static void a_headline_for_any_fault_covers_several(void **state)
+static void a_headline_for_any_fault_covers_several(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "headline after=any if=\"cache.up == 0\" \"Down. Sorry.\"\n"
                                        "headline after=any \"Slow.\"\n",
               "d@1s @3s");
@@ -117,17 +107,15 @@ static void a_headline_for_any_fault_covers_several(void **state)
     assert_caption("Down. | Sorry.");
 }
 
-static void a_finished_clip_states_its_first_figure(void **state)
+static void a_finished_clip_states_its_first_figure(void **)
 {
-    (void)state;
     tiny_open(CLIP_SITE, "x@200ms");
     skip_to_result();
     assert_has(tiny_caption(), "Reuse: On. Served: 1.");
 }
 
-static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **state)
+static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "moment 1s\n"
                         "headline after=x \"Result.\"\n" WITH_TOUR,
               .starts_tour = true);
@@ -148,9 +136,8 @@ static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **st
     assert_caption("Result.");
 }
 
-static void a_stop_quotes_its_rows_from_any_tab(void **state)
+static void a_stop_quotes_its_rows_from_any_tab(void **)
 {
-    (void)state;
     struct explore_caption caption;
     tiny_open(TINY_SHOP ONE_ROW WITH_TOUR);
     explore_go_to_tour_stop(tiny.model, 2);
@@ -160,9 +147,8 @@ static void a_stop_quotes_its_rows_from_any_tab(void **state)
     assert_has(caption.headline, "30");
 }
 
-static void a_first_stop_with_a_fault_waits_for_its_moment(void **state)
+static void a_first_stop_with_a_fault_waits_for_its_moment(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "tour start t x@2s\n"
                         "tour stop \"Down.\" moment=3s\n"
                         "tour button \"AOF\" disk=aof\n"
@@ -175,9 +161,8 @@ static void a_first_stop_with_a_fault_waits_for_its_moment(void **state)
     assert_caption("Down.");
 }
 
-static void only_a_text_without_figures_precedes_the_first_frame(void **state)
+static void only_a_text_without_figures_precedes_the_first_frame(void **)
 {
-    (void)state;
     struct explore_caption caption = {.detail = "stale"};
     tiny_open(TINY_SHOP "tour start t\n"
                         "tour stop \"Hello.\"\n"
@@ -194,9 +179,8 @@ static void only_a_text_without_figures_precedes_the_first_frame(void **state)
     assert_caption("Starting...");
 }
 
-static void a_failed_run_shows_its_error(void **state)
+static void a_failed_run_shows_its_error(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_BROKEN, .compared = "build");
     assert_has(tiny_table(), "  Bad        -   (tiny.lab:");
     tiny_press("Down");
@@ -204,9 +188,8 @@ static void a_failed_run_shows_its_error(void **state)
     assert_has(tiny_caption(), "nobody");
 }
 
-static void the_caption_says_why_a_run_has_ended(void **state)
+static void the_caption_says_why_a_run_has_ended(void **)
 {
-    (void)state;
     tiny_open("machine m\nadd server web on m\n" ONE_ROW "action x \"Crash\" kill web\n"
               "measure web.up \"Up\"\n",
               "@900s");
@@ -218,9 +201,8 @@ static void the_caption_says_why_a_run_has_ended(void **state)
                "| The run ends early, because the simulation needs too much memory.");
 }
 
-static void a_stop_waits_for_the_row_that_it_quotes(void **state)
+static void a_stop_waits_for_the_row_that_it_quotes(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "tour start t compare=disk\n"
                         "tour stop \"It takes {aof:orders.latency_p99}.\"\n"
                         "tour button \"AOF\" disk=aof\n"
@@ -231,9 +213,8 @@ static void a_stop_waits_for_the_row_that_it_quotes(void **state)
     assert_lacks(tiny_caption(), "It takes");
 }
 
-static void a_link_concludes_before_it_pauses(void **state)
+static void a_link_concludes_before_it_pauses(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "moment 1s\n"
                         "headline after=x \"Down.\"\n",
               "x@1s");
@@ -245,9 +226,8 @@ static void a_link_concludes_before_it_pauses(void **state)
     assert_caption("Down.");
 }
 
-static void a_stop_with_two_faults_concludes_the_first_on_its_way(void **state)
+static void a_stop_with_two_faults_concludes_the_first_on_its_way(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "headline after=x \"Down.\"\n"
                         "tour start t\n"
                         "tour stop \"One.\"\n"
@@ -261,9 +241,8 @@ static void a_stop_with_two_faults_concludes_the_first_on_its_way(void **state)
 
 /* --- Tables ----------------------------------------------------------------------------------- */
 
-static void a_hidden_row_does_not_reveal_a_skipped_fault(void **state)
+static void a_hidden_row_does_not_reveal_a_skipped_fault(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "tour start t x@1s x@2s\n"
                         "tour stop \"One.\"\n"
                         "tour button \"AOF\" disk=aof\n"
@@ -273,23 +252,20 @@ static void a_hidden_row_does_not_reveal_a_skipped_fault(void **state)
     assert_has(tiny_table(), "10   (skipped: Crash)\n  AOF       ?\n");
 }
 
-static void a_figure_that_needs_no_rounding_is_not_called_approximate(void **state)
+static void a_figure_that_needs_no_rounding_is_not_called_approximate(void **)
 {
-    (void)state;
     tiny_open(BARE_SHOP "measure orders.failed \"Failed\" about\n");
     assert_table("  Mode    Failed\n* Usual        0\n");
 }
 
-static void a_row_without_figures_has_no_verdict(void **state)
+static void a_row_without_figures_has_no_verdict(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@2s start@3s fixes", .skips_first_frame = true);
     assert_has(tiny_table(), "* 1 Start Redis            -\n");
 }
 
-static void an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table(void **state)
+static void an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table(void **)
 {
-    (void)state;
     tiny_open(BARE_SHOP "measure world.downtime \"Down\" about\n"
                         "measure orders.acked \"Acked\" before\n");
     assert_has(tiny_table(), "Down   Acked\n");
@@ -300,9 +276,8 @@ static void an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table(void **
                                   "* Usual   over 1.9 s      20\n");
 }
 
-static void a_measure_can_be_blank_replaced_or_rounded(void **state)
+static void a_measure_can_be_blank_replaced_or_rounded(void **)
 {
-    (void)state;
     tiny_open(BARE_SHOP "measure orders.failed \"A\" blank=\"cache.up == 1\"\n"
                         "measure orders.lost \"B\" instead if=\"cache.up == 1\" \"none\"\n"
                         "measure orders.acked \"C\" about\n"
@@ -312,9 +287,8 @@ static void a_measure_can_be_blank_replaced_or_rounded(void **state)
     assert_caption("about 120 or 123.");
 }
 
-static void a_limit_that_was_never_reached_is_printed_as_a_lower_bound(void **state)
+static void a_limit_that_was_never_reached_is_printed_as_a_lower_bound(void **)
 {
-    (void)state;
     tiny_open(BARE_SHOP WITH_SIZE "measure orders.acked \"A\" limit\n"
                                   "measure orders.failed \"B\"\n"
                                   "measure orders.lost \"C\" tab=mode\n"
@@ -327,17 +301,15 @@ static void a_limit_that_was_never_reached_is_printed_as_a_lower_bound(void **st
                                   "* L      over 40   0\n");
 }
 
-static void a_row_names_each_skipped_fault_once(void **state)
+static void a_row_names_each_skipped_fault_once(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "action f \"Freeze\" pause cache\n",
               "d@1s x@1s f@2s f@2s x@2s @2s");
     assert_has(tiny_table(), "10   (skipped: Freeze, Crash)\n");
 }
 
-static void a_default_that_another_setting_amends_is_called_overridden(void **state)
+static void a_default_that_another_setting_amends_is_called_overridden(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP "control save \"Save\"\n"
                         "value default \"Default\"\n"
                         "value own \"Own\"\n"
@@ -355,9 +327,8 @@ static void a_default_that_another_setting_amends_is_called_overridden(void **st
                        values[0] == 1 && values[2] == 1 ? "(Overridden *Own)" : "(Default *Own)");
 }
 
-static void the_table_of_fixes_hides_its_verdicts_until_one_is_chosen(void **state)
+static void the_table_of_fixes_hides_its_verdicts_until_one_is_chosen(void **)
 {
-    (void)state;
     tiny_open(SOLO_SHOP "action-role who \"the master\" if=\"cache.up == 0\" cache\n"
                         "action-role who \"the spare\" cache\n" WITH_TROUBLE
                         "trouble fix role \"Start {who}\" start {who}\n",

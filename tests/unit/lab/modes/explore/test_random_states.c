@@ -357,17 +357,12 @@ static struct experiment_plan draw_settings(struct random_state *state,
 }
 
 /* As on the screen, a later fault may make a delayed command pointless. */
-static void ignore_pointless_command(void *user, const struct command *command,
-                                     const struct error *error)
+static void ignore_pointless_command(void *, const struct command *, const struct error *)
 {
-    (void)user;
-    (void)command;
-    (void)error;
 }
 
-static void audit_record(void *audit, int variant, struct world *world, const struct record *record)
+static void audit_record(void *audit, int, struct world *world, const struct record *record)
 {
-    (void)variant;
     request_audit_record(audit, world, record);
 }
 
@@ -430,9 +425,8 @@ static unsigned play_states(bool is_checked)
     return failures;
 }
 
-static void random_states_agree_with_independent_counts(void **unused)
+static void random_states_agree_with_independent_counts(void **)
 {
-    (void)unused;
     assert_int_equal(play_states(true), 0);
 }
 
@@ -475,9 +469,8 @@ static void check_all_filters(const char *topic)
     experiment_free(experiment);
 }
 
-static void no_filter_exempts_a_row_that_has_the_target(void **unused)
+static void no_filter_exempts_a_row_that_has_the_target(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < LENGTH_OF(core_topics); i++)
         check_all_filters(core_topics[i]);
     for (size_t i = 0; i < LENGTH_OF(other_topics); i++)
@@ -525,9 +518,8 @@ static struct known_state play_replication(const char *arguments, uint64_t secon
     return state;
 }
 
-static void a_split_brain_loses_its_writes_only_at_the_demotion(void **unused)
+static void a_split_brain_loses_its_writes_only_at_the_demotion(void **)
 {
-    (void)unused;
     const struct known_state split = play_replication("setup=apps,n@10.5s,3@30s", 36);
     assert_int_equal(split.writes.lost, 0);
     assert_int_not_equal(split.first_master.rival, 0);
@@ -540,18 +532,16 @@ static void a_split_brain_loses_its_writes_only_at_the_demotion(void **unused)
     assert_int_equal(healed.writes.stranded, 0);
 }
 
-static void writes_that_a_promoted_replica_lacks_are_stranded(void **unused)
+static void writes_that_a_promoted_replica_lacks_are_stranded(void **)
 {
-    (void)unused;
     const struct known_state state = play_replication("setup=sentinel,distance=far,n@10.5s", 35);
     assert_int_equal(state.cause, LOST_BEHIND);
     assert_int_equal(state.writes.stranded, state.writes.lost);
     assert_string_equal(state.stranded_on, "master");
 }
 
-static void a_row_gets_the_fault_or_says_why_not(void **unused)
+static void a_row_gets_the_fault_or_says_why_not(void **)
 {
-    (void)unused;
     const struct known_state single = play_replication("setup=single,wait=both,d@10.5s", 12);
     assert_int_equal(single.writes.lost, 525);
     assert_int_equal(single.cause, LOST_DISK);

@@ -39,35 +39,31 @@ static uint64_t play_while_caption_has(const char *text)
     return played_ns / MS_NS;
 }
 
-static void reading_takes_at_least_three_seconds(void **state)
+static void reading_takes_at_least_three_seconds(void **)
 {
-    (void)state;
     assert_int_equal(caption_hold_compute_reading_ns("Down. ", false), 3 * SECOND_NS);
     assert_int_equal(caption_hold_compute_reading_ns(TWENTY_WORDS, false), 6 * SECOND_NS);
     assert_int_equal(caption_hold_compute_reading_ns(TWENTY_WORDS, true), 8 * SECOND_NS);
 }
 
-static void other_figures_do_not_make_another_caption(void **state)
+static void other_figures_do_not_make_another_caption(void **)
 {
-    (void)state;
     assert_int_equal(caption_hold_hash_wording("9 wait."),
                      caption_hold_hash_wording("1,000 wait."));
     assert_int_not_equal(caption_hold_hash_wording("9 wait."),
                          caption_hold_hash_wording("9 fail."));
 }
 
-static void captions_never_alternate(void **state)
+static void captions_never_alternate(void **)
 {
     const struct caption_offer free_play = {0};
-    (void)state;
     assert_string_equal(show_offers("aabbaabbaabbaabbaabb", free_play), "aaaaaaabbbbbbbbbbbbb");
     assert_string_equal(show_offers("aaaaaaaabaaa", free_play), "aaaaaaaaaaaa");
     assert_string_equal(show_offers("abbbbbbbbbbbaaaaaaaa", free_play), "aaaaaabbbbbbbb----aa");
 }
 
-static void an_outdated_caption_disappears_if_no_other_may_follow(void **state)
+static void an_outdated_caption_disappears_if_no_other_may_follow(void **)
 {
-    (void)state;
     assert_string_equal(show_offers("aaaaaaabbbbb", (struct caption_offer){.awaits_result = true,
                                                                            .must_be_first = true}),
                         "aaaaaaaaa---");
@@ -76,9 +72,8 @@ static void an_outdated_caption_disappears_if_no_other_may_follow(void **state)
         "aaaaaaaaaaaaaaaaaaaaaa---");
 }
 
-static void the_clock_stays_in_a_phase_until_its_caption_is_read(void **state)
+static void the_clock_stays_in_a_phase_until_its_caption_is_read(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP TWO_PHASES);
     tiny_press("x");
     for (int i = 0; i < 59; i++) {
@@ -94,9 +89,8 @@ static void the_clock_stays_in_a_phase_until_its_caption_is_read(void **state)
     assert_string_equal(tiny_caption(), "Done.");
 }
 
-static void a_long_run_has_a_second_caption_with_current_figures(void **state)
+static void a_long_run_has_a_second_caption_with_current_figures(void **)
 {
-    (void)state;
     tiny_open(LONG_SHOP TWO_PHASES);
     tiny_press("x");
     assert_in_range(play_while_caption_has(TWENTY_WORDS), 6000, 7500);
@@ -105,9 +99,8 @@ static void a_long_run_has_a_second_caption_with_current_figures(void **state)
     assert_string_equal(tiny_caption(), "Done.");
 }
 
-static void a_pause_shows_the_caption_of_its_own_frame(void **state)
+static void a_pause_shows_the_caption_of_its_own_frame(void **)
 {
-    (void)state;
     tiny_open(TINY_SHOP TWO_PHASES);
     tiny_press("x");
     tiny_seek(3000);

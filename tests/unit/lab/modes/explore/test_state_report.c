@@ -73,10 +73,9 @@ static void assert_caption_matches_world(struct world *world)
         assert_claim("were lost", false);
 }
 
-static void every_pair_of_actions_is_reported_truthfully(void **state)
+static void every_pair_of_actions_is_reported_truthfully(void **)
 {
     struct lab *lab = open_experiment_text(PAIR_EXPERIMENT, 80, 24);
-    (void)state;
     for (const char *first = "pxfnd"; *first; first++)
         for (const char *second = "pxfndr"; *second; second++) {
             const char keys[] = {*first, *second, 0};
@@ -86,11 +85,10 @@ static void every_pair_of_actions_is_reported_truthfully(void **state)
     close_lab(lab);
 }
 
-static void a_repair_reports_the_fault_before_it(void **state)
+static void a_repair_reports_the_fault_before_it(void **)
 {
     struct lab *lab = open_experiment_text(PAIR_EXPERIMENT, 80, 24);
     char expected[128] = "";
-    (void)state;
     struct world *world = play_keys(lab, "dprr", 15000);
     text_printf(&TEXT(expected), "%d orders were lost in a power cut",
                 (int)ledger_compute_total_loss(world).lost);
@@ -99,11 +97,10 @@ static void a_repair_reports_the_fault_before_it(void **state)
     close_lab(lab);
 }
 
-static void a_fault_without_traffic_is_not_called_harmless(void **state)
+static void a_fault_without_traffic_is_not_called_harmless(void **)
 {
     struct lab *lab =
         open_experiment_text(PAIR_EXPERIMENT "action 1 \"Quiet\" set orders rate=0/s\n", 80, 24);
-    (void)state;
     play_keys(lab, "1n", 7000);
     assert_claim("cannot reach Redis", true);
     assert_claim("responds", false);

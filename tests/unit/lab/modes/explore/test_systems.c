@@ -21,15 +21,13 @@ static int sh(const char *format, ...)
     return shell_run(line, output, sizeof output);
 }
 
-static int folder_remove(void **state)
+static int folder_remove(void **)
 {
-    (void)state;
     return sh("rm -r $T");
 }
 
-static int use_sample_content(void **state)
+static int use_sample_content(void **)
 {
-    (void)state;
     return !mkdtemp(folder) ||
            sh("cp -r tests/unit/lab/modes/explore/systems $T/lessons && "
               "cp -r tests/unit/fixtures/sample_lesson $T/lessons/19-mine && "
@@ -43,9 +41,8 @@ static void assert_printed(const char *text)
         fail_msg("no `%s` in:\n%s", text, output);
 }
 
-static void a_shared_run_has_the_changed_commands(void **state)
+static void a_shared_run_has_the_changed_commands(void **)
 {
-    (void)state;
     assert_int_equal(sh("cd $T && printf 'system shop cache.dataset=2MB without=spare-1\\n"
                         "system cache.save= seed=3\\nrun 1s\\nshare run.lab\\n' >a.lab && "
                         "$O run a.lab && OUTAGE_DATA= $O run run.lab && cat run.lab"),
@@ -61,7 +58,7 @@ static void a_shared_run_has_the_changed_commands(void **state)
     assert_null(strstr(output, "system "));
 }
 
-static void an_error_points_to_the_line_that_caused_it(void **state)
+static void an_error_points_to_the_line_that_caused_it(void **)
 {
     static const char *const rows[][2] = {
         {"system ../systems/shop", ":1:8: `../systems/shop` is not a built-in"},
@@ -71,7 +68,6 @@ static void an_error_points_to_the_line_that_caused_it(void **state)
         {"system shop\\nsystem shop", ":2:8: unexpected `shop`"},
         {"system shop\\nrun 1s\\nsystem seed=1", ":3:1: `system` must come before"},
         {"system loop", ":1:1: line 1 of the system's file"}};
-    (void)state;
     sh("echo system loop >$T/lessons/systems/loop.lab");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_int_equal(sh("printf '%s\\n' | $O run - --lang en 2>&1", rows[i][0]), 2);
@@ -79,9 +75,8 @@ static void an_error_points_to_the_line_that_caused_it(void **state)
     }
 }
 
-static void an_answer_states_only_what_neither_its_rows_nor_its_fields_show(void **state)
+static void an_answer_states_only_what_neither_its_rows_nor_its_fields_show(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore shop --question loss size=3MB --json --lang en"), 0);
     assert_printed("\"Changed: 50 orders a second, a 4 ms round trip, and no spare\"");
     assert_printed("\"about 2 s\"");
@@ -96,9 +91,8 @@ static void an_answer_states_only_what_neither_its_rows_nor_its_fields_show(void
     assert_printed("all data");
 }
 
-static void a_guess_states_nothing_that_follows_its_fault(void **state)
+static void a_guess_states_nothing_that_follows_its_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, 0);
     assert_shows(lab, "Changed: 500 orders a second, and a 1.6 s fsync");
@@ -108,7 +102,7 @@ static void a_guess_states_nothing_that_follows_its_fault(void **state)
     close_lab(lab);
 }
 
-static void a_tour_must_agree_with_its_answer_and_decide_its_guess(void **state)
+static void a_tour_must_agree_with_its_answer_and_decide_its_guess(void **)
 {
     static const char *const rows[][2] = {
         {"s/is aof:lost/is none:lost/", "but the answer shows all data"},
@@ -117,7 +111,6 @@ static void a_tour_must_agree_with_its_answer_and_decide_its_guess(void **state)
         {"s/lost == 0/lost >= 0/", "exactly one choice"},
         {"s/presses=2/presses=3/", "a later stop"},
         {"s/appendonly=yes/appendonly=maybe/", "copy.lab:6:41: "}};
-    (void)state;
     sh("$O check --states 1 " SHOP " --lang en 2>&1 && echo PASSED");
     assert_printed("PASSED");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -129,9 +122,8 @@ static void a_tour_must_agree_with_its_answer_and_decide_its_guess(void **state)
     }
 }
 
-static void an_included_question_can_be_the_default(void **state)
+static void an_included_question_can_be_the_default(void **)
 {
-    (void)state;
     assert_int_equal(sh("$O explore shop --tradeoffs"), 0);
     assert_printed("Which stack?");
     struct lab *lab = open_experiment("shop", LANGUAGE_EN, 80, 24);

@@ -31,16 +31,14 @@ static void assert_plan(struct lab *lab, const char *expected)
     assert_string_equal(ids, expected);
 }
 
-static int restore_book(void **unused)
+static int restore_book(void **)
 {
-    (void)unused;
     return book_shell("rm -rf lessons/00-broken") || book_write(TEST_BOOK) ||
            setenv("OUTAGE_DATA", book_data, 1);
 }
 
-static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
+static void tab_keeps_the_selection_and_the_choice_is_stored(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     assert_shows(lab, "All questions");
@@ -59,9 +57,8 @@ static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
     place_remove(&location);
 }
 
-static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
+static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **)
 {
-    (void)state;
     static const char *const ids[] = {
         "12-spof", "04-copy",     "06-slots",       "01-plug",          "04-copy",
         "03-log",  "05-referees", "09-connections", "11-second-server", "02-save-point"};
@@ -86,9 +83,8 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     close_lab(lab);
 }
 
-static void a_click_opens_a_lesson_and_the_next_lesson_follows_the_chapter(void **state)
+static void a_click_opens_a_lesson_and_the_next_lesson_follows_the_chapter(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     press(lab, KEY_CODE_TAB);
     page_click_on(lab, "No lesson yet");
@@ -102,9 +98,8 @@ static void a_click_opens_a_lesson_and_the_next_lesson_follows_the_chapter(void 
     close_lab(lab);
 }
 
-static void a_phone_switches_with_a_tap(void **state)
+static void a_phone_switches_with_a_tap(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, 33);
     page_click_on(lab, "Chapters");
     assert_shows(lab, "6 Key-value store");
@@ -117,9 +112,8 @@ static void a_phone_switches_with_a_tap(void **state)
     close_lab(lab);
 }
 
-static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
+static void a_meeting_is_planned_by_choosing_a_chapter(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gpj");
@@ -147,9 +141,8 @@ static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
     place_remove(&location);
 }
 
-static void without_a_book_the_keys_do_nothing(void **state)
+static void without_a_book_the_keys_do_nothing(void **)
 {
-    (void)state;
     assert_int_equal(book_write("# no chapters\n"), 0);
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_TAB);
@@ -160,9 +153,8 @@ static void without_a_book_the_keys_do_nothing(void **state)
     close_lab(lab);
 }
 
-static void a_malformed_book_and_a_broken_lesson_are_harmless(void **state)
+static void a_malformed_book_and_a_broken_lesson_are_harmless(void **)
 {
-    (void)state;
     assert_int_equal(book_shell("mkdir lessons/00-broken && touch lessons/00-broken/world.lab"), 0);
     assert_int_equal(book_write("slots\r\n3 Three: broken log log # copy\r\nplug\r\nFour: taxi"),
                      0);
@@ -187,9 +179,8 @@ static void a_malformed_book_and_a_broken_lesson_are_harmless(void **state)
     close_lab(lab);
 }
 
-static void line_mode_and_the_list_command_have_chapters(void **state)
+static void line_mode_and_the_list_command_have_chapters(void **)
 {
-    (void)state;
     shell_run("printf 'b\\n6\\n' | \"$OUTAGE_PROGRAM\" --plain --lang en", output, sizeof output);
     assert_contains(output, "b  List by book chapter\n");
     assert_contains(output, "A Book\nChapter 1: Scaling\n  12  ");
@@ -201,9 +192,8 @@ static void line_mode_and_the_list_command_have_chapters(void **state)
     assert_contains(strstr(output, "5장"), "06-slots");
 }
 
-static void the_shipped_book_fits_at_every_size(void **state)
+static void the_shipped_book_fits_at_every_size(void **)
 {
-    (void)state;
     struct home_row rows[HOME_ROWS];
     assert_int_equal(setenv("OUTAGE_DATA", OUTAGE_SOURCE_DIR, 1), 0);
     struct lab *lab = open_lab(LANGUAGE_EN);

@@ -33,9 +33,8 @@ static int64_t preview_metric(struct lab *lab, const char *name)
     return look_figure(preview_snapshot(lab), name)->value.number;
 }
 
-static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
+static void the_card_runs_the_selected_lesson_with_its_guess_open(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_shows(lab, "Enter  Cut the power");
     assert_null(preview_model(lab)); /* The first frame does not wait for the preview. */
@@ -58,9 +57,8 @@ static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
     close_lab(lab);
 }
 
-static void without_a_tour_the_preview_starts_over_before_the_fault(void **state)
+static void without_a_tour_the_preview_starts_over_before_the_fault(void **)
 {
-    (void)state;
     struct folder folder = folder_open_skeleton();
     struct lab *lab = open_lab(LANGUAGE_EN);
     uint64_t latest_ns = 0;
@@ -78,9 +76,8 @@ static void without_a_tour_the_preview_starts_over_before_the_fault(void **state
     folder_close(&folder);
 }
 
-static void nothing_runs_behind_another_screen(void **state)
+static void nothing_runs_behind_another_screen(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     page_wait(lab, SECOND_NS);
     type(lab, "?");
@@ -92,9 +89,8 @@ static void nothing_runs_behind_another_screen(void **state)
     close_lab(lab);
 }
 
-static void lessons_are_listed_under_their_topics(void **state)
+static void lessons_are_listed_under_their_topics(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
     assert_int_equal(lesson_numbered(lab, 1), 0);
     assert_int_equal(lesson_numbered(lab, 17), lesson_numbered(lab, 12) + 1);
@@ -112,9 +108,8 @@ static void lessons_are_listed_under_their_topics(void **state)
     close_lab(lab);
 }
 
-static void each_progress_state_has_its_own_mark_label_and_button(void **state)
+static void each_progress_state_has_its_own_mark_label_and_button(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     struct home *home = home_of(&lab->model);
     home->done[0] = home->done[1] = home->due[1] = home->begun[2] = true;
@@ -137,9 +132,8 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     close_lab(lab);
 }
 
-static void an_unfinished_meeting_is_the_first_row(void **state)
+static void an_unfinished_meeting_is_the_first_row(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_hides(lab, "Unfinished meeting");
     home_of(&lab->model)->half_done = true;
@@ -163,9 +157,8 @@ static int count_selection_bars(struct lab *lab)
     return bars;
 }
 
-static void the_selected_row_is_visible_in_the_longest_list(void **state)
+static void the_selected_row_is_visible_in_the_longest_list(void **)
 {
-    (void)state;
     static const int sizes[][2] = {{40, 33}, {80, 23}, {120, 23}, {120, 40}};
     struct lab *lab = open_lab(LANGUAGE_KO);
     struct home *home = home_of(&lab->model);
@@ -190,9 +183,8 @@ static void the_selected_row_is_visible_in_the_longest_list(void **state)
     close_lab(lab);
 }
 
-static void no_card_is_cut_at_any_size(void **state)
+static void no_card_is_cut_at_any_size(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int i = 0; i < (int)home_of(&lab->model)->lesson_count; i++) {
         const int sizes[][2] = {
@@ -214,9 +206,8 @@ static void no_card_is_cut_at_any_size(void **state)
     close_lab(lab);
 }
 
-static void one_click_opens_a_row_or_a_tab(void **state)
+static void one_click_opens_a_row_or_a_tab(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "3"); /* Digits no longer choose a lesson. */
     assert_int_equal(home_of(&lab->model)->cursor, path_make_step(PATH_TOUR, 0));
@@ -229,9 +220,8 @@ static void one_click_opens_a_row_or_a_tab(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
+static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_KO, 40, 33);
     page_click_on(lab, "English");
     assert_hides(lab, "help");
@@ -256,9 +246,8 @@ static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
     close_lab(lab);
 }
 
-static void one_click_opens_a_search_result(void **state)
+static void one_click_opens_a_search_result(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "/redis");
     press(lab, KEY_CODE_ENTER);
@@ -269,9 +258,8 @@ static void one_click_opens_a_search_result(void **state)
     close_lab(lab);
 }
 
-static void the_preview_of_a_tour_never_reaches_the_fault(void **state)
+static void the_preview_of_a_tour_never_reaches_the_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int second = 0; second < 50; second++) {
         page_wait(lab, SECOND_NS);

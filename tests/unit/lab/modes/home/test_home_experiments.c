@@ -36,9 +36,8 @@ static void assert_only_experiment_open(struct lab *lab, const char *name)
 
 /* --- The card --------------------------------------------------------------------------------- */
 
-static void one_enter_cuts_the_power_on_a_first_start(void **state)
+static void one_enter_cuts_the_power_on_a_first_start(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         assert_shows(lab, tr(language, "Enter  Cut the power", "Enter  전원 차단"));
@@ -54,9 +53,8 @@ static void one_enter_cuts_the_power_on_a_first_start(void **state)
     }
 }
 
-static void only_a_lesson_that_starts_at_guess_asks_for_one(void **state)
+static void only_a_lesson_that_starts_at_guess_asks_for_one(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (uint32_t i = 1; i < home_of(&lab->model)->lesson_count; i++) {
         select_lesson(lab, i);
@@ -67,9 +65,8 @@ static void only_a_lesson_that_starts_at_guess_asks_for_one(void **state)
     close_lab(lab);
 }
 
-static void each_experiment_runs_in_the_card_at_every_size(void **state)
+static void each_experiment_runs_in_the_card_at_every_size(void **)
 {
-    (void)state;
     static const int sizes[][2] = {{40, 28},  {40, 38},  {60, 33},  {80, 23}, {80, 24},
                                    {100, 30}, {120, 23}, {120, 40}, {200, 60}};
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -95,9 +92,8 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
     close_lab(lab);
 }
 
-static void a_card_that_precedes_a_guess_leads_straight_to_it(void **state)
+static void a_card_that_precedes_a_guess_leads_straight_to_it(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int i = 0; strcmp(get_story_name(lab, i), "keep-alive") != 0; i++)
         press(lab, KEY_CODE_DOWN);
@@ -115,9 +111,8 @@ static void a_card_that_precedes_a_guess_leads_straight_to_it(void **state)
 
 /* --- The list --------------------------------------------------------------------------------- */
 
-static void the_topics_need_no_scrolling(void **state)
+static void the_topics_need_no_scrolling(void **)
 {
-    (void)state;
     for (int i = 0; i < 2 * LANGUAGES; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
         const struct path *path = path_list_topics(&lab->model);
@@ -129,9 +124,8 @@ static void the_topics_need_no_scrolling(void **state)
     }
 }
 
-static void keys_select_and_open_each_topic(void **state)
+static void keys_select_and_open_each_topic(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int i = 0; i < count_stories(lab); i++) {
         press(lab, KEY_CODE_ENTER);
@@ -145,9 +139,8 @@ static void keys_select_and_open_each_topic(void **state)
     close_lab(lab);
 }
 
-static void a_key_opens_the_first_field_of_a_question(void **state)
+static void a_key_opens_the_first_field_of_a_question(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_HOME);
     page_wait(lab, FRAME_NS);
@@ -163,9 +156,8 @@ static void a_key_opens_the_first_field_of_a_question(void **state)
     close_lab(lab);
 }
 
-static void an_unfinished_meeting_is_above_the_experiments(void **state)
+static void an_unfinished_meeting_is_above_the_experiments(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct home *home = home_of(&lab->model);
     home->half_done = true;
@@ -178,9 +170,8 @@ static void an_unfinished_meeting_is_above_the_experiments(void **state)
     close_lab(lab);
 }
 
-static void a_click_selects_a_topic_or_opens_a_step(void **state)
+static void a_click_selects_a_topic_or_opens_a_step(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     for (int i = count_stories(lab); i-- > 0;) {
         page_click(lab, page_find(lab, "○ Redis 영속화").row + i, 4);
@@ -193,9 +184,8 @@ static void a_click_selects_a_topic_or_opens_a_step(void **state)
     close_lab(lab);
 }
 
-static void a_meeting_plans_only_lessons(void **state)
+static void a_meeting_plans_only_lessons(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     press(lab, KEY_CODE_UP);
     type(lab, "g");
@@ -209,9 +199,8 @@ static bool has_name(const struct lesson *lesson, const char *name)
     return strcmp(lesson->id + strlen("01-"), name) == 0;
 }
 
-static void lessons_with_a_tour_come_first_and_follow_their_prerequisites(void **state)
+static void lessons_with_a_tour_come_first_and_follow_their_prerequisites(void **)
 {
-    (void)state;
     static const uint32_t first[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12};
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
@@ -231,9 +220,8 @@ static void lessons_with_a_tour_come_first_and_follow_their_prerequisites(void *
     close_lab(lab);
 }
 
-static void without_experiments_home_has_no_experiment_rows(void **state)
+static void without_experiments_home_has_no_experiment_rows(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_UP);
     assert_int_equal(home_of(&lab->model)->cursor, 0);
@@ -244,9 +232,8 @@ static void without_experiments_home_has_no_experiment_rows(void **state)
 
 /* --- Search and the command line -------------------------------------------------------------- */
 
-static void search_finds_and_opens_each_experiment(void **state)
+static void search_finds_and_opens_each_experiment(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"persistence", "persistence"},
                                            {"RDB", "persistence"},
                                            {"replication", "replication"},
@@ -293,9 +280,8 @@ static void assert_command_prints(const char *line, const char *expected)
         fail_msg("`%s` did not print `%s`:\n%s", line, expected, output);
 }
 
-static void plain_home_opens_an_experiment_by_name(void **state)
+static void plain_home_opens_an_experiment_by_name(void **)
 {
-    (void)state;
     assert_command_prints("outage --plain --lang en </dev/null", "\n  spof answer  Answer: ");
     assert_command_prints("outage --plain --lang ko </dev/null", "persistence  실험: ");
     assert_command_prints("echo '?' | outage --plain --lang en", "try the topic with this name");
@@ -303,9 +289,8 @@ static void plain_home_opens_an_experiment_by_name(void **state)
                           "#explore=persistence");
 }
 
-static void the_list_starts_with_the_experiments(void **state)
+static void the_list_starts_with_the_experiments(void **)
 {
-    (void)state;
     assert_command_prints("outage list --lang en | head -1",
                           "explore   persistence                  Redis persistence\n");
     assert_command_prints("outage list --lang ko | grep spof",
@@ -319,9 +304,8 @@ static void the_list_starts_with_the_experiments(void **state)
     "cd /dev && bash -c '. \"$OUTAGE_SOURCE/setup/completions/outage.bash\"; COMP_WORDS=(" words   \
     "); COMP_CWORD=2; _outage; echo \"${COMPREPLY[*]}\"'"
 
-static void bash_completes_experiments(void **state)
+static void bash_completes_experiments(void **)
 {
-    (void)state;
     assert_command_prints(COMPLETE("outage explore \"\""), "persistence replication ");
     assert_string_equal(run_shell(COMPLETE("outage explore pers")), "persistence\n");
     assert_string_equal(run_shell(COMPLETE("outage check pers")), "persistence\n");

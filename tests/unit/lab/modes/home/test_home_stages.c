@@ -23,9 +23,8 @@ static struct where copy_released_progress(void)
     return place;
 }
 
-static void the_stages_appear_after_the_first_step(void **state)
+static void the_stages_appear_after_the_first_step(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     assert_hides(lab, "System design ○");
@@ -47,9 +46,8 @@ static void the_stages_appear_after_the_first_step(void **state)
     place_remove(&place);
 }
 
-static void released_progress_continues_at_its_level(void **state)
+static void released_progress_continues_at_its_level(void **)
 {
-    (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
     assert_shows(lab, "Topics ●●●●○○○   ›   System design ●●●●○○   ›   On call ●●○○○○");
@@ -81,10 +79,9 @@ static void assert_panel_has_text(struct lab *lab)
     assert_true(cells > 3);
 }
 
-static void every_row_fits_and_has_a_panel(void **state)
+static void every_row_fits_and_has_a_panel(void **)
 {
     static const int sizes[][2] = {{80, 23}, {80, 24}, {120, 30}, {120, 40}, {40, 28}, {40, 42}};
-    (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
     struct home *home = home_of(&lab->model);
@@ -111,9 +108,8 @@ static void every_row_fits_and_has_a_panel(void **state)
     place_remove(&place);
 }
 
-static void a_phone_reaches_each_stage_by_taps(void **state)
+static void a_phone_reaches_each_stage_by_taps(void **)
 {
-    (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
     page_resize(lab, PHONE_COLUMNS, PHONE_ROWS);
@@ -131,9 +127,8 @@ static void a_phone_reaches_each_stage_by_taps(void **state)
     place_remove(&place);
 }
 
-static void plain_home_lists_the_stages_and_continues(void **state)
+static void plain_home_lists_the_stages_and_continues(void **)
 {
-    (void)state;
     struct where place = copy_released_progress();
     assert_int_equal(place_outage(&place, "--plain --lang en <<END\n\nEND", output, sizeof output),
                      0);
@@ -155,9 +150,8 @@ static void plain_home_lists_the_stages_and_continues(void **state)
     place_remove(&place);
 }
 
-static void each_topic_has_its_name_on_home_in_its_header(void **state)
+static void each_topic_has_its_name_on_home_in_its_header(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = page_open(language, 120, 40);
         for (uint32_t i = 0; i < home_get_loaded_experiments(&lab->model)->count; i++) {
@@ -173,9 +167,8 @@ static void each_topic_has_its_name_on_home_in_its_header(void **state)
     }
 }
 
-static void an_answer_keeps_the_learners_numbers(void **state)
+static void an_answer_keeps_the_learners_numbers(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     char before[LINE_BYTES] = "", after[LINE_BYTES] = "";
@@ -193,7 +186,7 @@ static void an_answer_keeps_the_learners_numbers(void **state)
     place_remove(&place);
 }
 
-static void a_position_that_no_longer_fits_opens_its_step(void **state)
+static void a_position_that_no_longer_fits_opens_its_step(void **)
 {
     static const char *const texts[] = {"",
                                         "tour",
@@ -201,7 +194,6 @@ static void a_position_that_no_longer_fits_opens_its_step(void **state)
                                         "tour,2,0,2,9,0,0,0",
                                         "tour,2,0,3,0,0,7,0",
                                         "tour,2,0,0,0,0,0,0,gone=yes"};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
         struct path_position position = {.step = path_make_step(PATH_TOUR, 0), .number = 3};
@@ -214,12 +206,11 @@ static void a_position_that_no_longer_fits_opens_its_step(void **state)
 }
 
 /* In 0.15.0, this story had 8,000 idle users at its second stop, and its outage at the last. */
-static void a_position_in_a_reordered_story_opens_the_stop_of_its_number(void **state)
+static void a_position_in_a_reordered_story_opens_the_stop_of_its_number(void **)
 {
     static const char *const texts[] = {"tour,1,0,0,0,0,0,-1,behavior=idle,many@10s",
                                         "tour,2,0,1,0,0,0,-1", "tour,3,0,0,2,0,0,-1,busy@10s",
                                         "tour,4,0,0,2,1,0,0,busy@10s"};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (uint32_t i = 0; i < sizeof texts / sizeof *texts; i++) {
         struct path_position position = {.step = path_find_story(&lab->model, "websocket"),
@@ -233,9 +224,8 @@ static void a_position_in_a_reordered_story_opens_the_stop_of_its_number(void **
     close_lab(lab);
 }
 
-static void only_a_hinted_change_marks_a_pass(void **state)
+static void only_a_hinted_change_marks_a_pass(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     const struct drill *drill = open_stored_drill(lab, "site-down");
@@ -256,9 +246,8 @@ static void only_a_hinted_change_marks_a_pass(void **state)
     place_remove(&place);
 }
 
-static void a_tap_on_a_stage_selects_its_first_unfinished_step(void **state)
+static void a_tap_on_a_stage_selects_its_first_unfinished_step(void **)
 {
-    (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
     const struct home *home = home_of(&lab->model);
@@ -301,9 +290,8 @@ static void mark_topic_step_done(struct lab *lab, uint32_t step)
         path_mark_seen(&lab->model, PATH_ANSWER, item->experiment, item->question);
 }
 
-static void the_path_leads_through_topics_levels_and_incidents(void **state)
+static void the_path_leads_through_topics_levels_and_incidents(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
     const struct path_stage_steps topics = path_list_stage(model, PATH_STAGE_TOPICS);
@@ -337,9 +325,8 @@ static void the_path_leads_through_topics_levels_and_incidents(void **state)
     close_lab(lab);
 }
 
-static void an_answer_keeps_the_stop_of_the_tour_behind_it(void **state)
+static void an_answer_keeps_the_stop_of_the_tour_behind_it(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     press_keys(lab, KEYS_ENTER);
@@ -372,9 +359,8 @@ static void assert_card(struct lab *lab, uint32_t step, const char *expected)
     assert_string_equal(plain, expected);
 }
 
-static void each_card_says_how_far_its_step_has_come(void **state)
+static void each_card_says_how_far_its_step_has_come(void **)
 {
-    (void)state;
     struct where place = copy_released_progress();
     struct lab *lab = start_program(&place);
     struct home *home = home_of(&lab->model);
@@ -403,9 +389,8 @@ static void each_card_says_how_far_its_step_has_come(void **state)
     place_remove(&place);
 }
 
-static void a_changed_setting_and_its_stop_survive_a_kill(void **state)
+static void a_changed_setting_and_its_stop_survive_a_kill(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_program(&place);
     press_keys(lab, KEYS_ENTER);
@@ -431,11 +416,10 @@ static void a_changed_setting_and_its_stop_survive_a_kill(void **state)
     place_remove(&place);
 }
 
-static void each_list_reopens_from_its_address(void **state)
+static void each_list_reopens_from_its_address(void **)
 {
     static const char *const addresses[] = {"#list=topic&part=3", "#list=briefs", "#list=on-call",
                                             "#list=sandbox", "#list=beliefs"};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     lab->model.slices = true;
     for (size_t i = 0; i < sizeof addresses / sizeof *addresses; i++) {

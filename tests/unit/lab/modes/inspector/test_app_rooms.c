@@ -65,9 +65,8 @@ static void go_to(struct lab *lab, uint64_t number)
     assert_int_equal(selected_message(lab)->number, number);
 }
 
-static void one_server_delivers_to_all_members(void **state)
+static void one_server_delivers_to_all_members(void **)
 {
-    (void)state;
     struct lab *lab = open_room(BASE_WORLD SERVER("a", "") USERS("a"));
     assert_int_equal(selected_message(lab)->got, 10);
     assert_int_equal(selected_message(lab)->by, component_id_of(lab, "a"));
@@ -77,9 +76,8 @@ static void one_server_delivers_to_all_members(void **state)
     close_lab(lab);
 }
 
-static void without_a_bus_half_of_the_room_misses_the_message(void **state)
+static void without_a_bus_half_of_the_room_misses_the_message(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("", ""));
     assert_int_equal(count_in_state(lab, ROOM_GOT), 5);
     assert_int_equal(count_in_state(lab, ROOM_NEVER), 5);
@@ -88,9 +86,8 @@ static void without_a_bus_half_of_the_room_misses_the_message(void **state)
     close_lab(lab);
 }
 
-static void a_bus_delivers_the_message_to_the_other_server(void **state)
+static void a_bus_delivers_the_message_to_the_other_server(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
     const struct room_message *message = selected_message(lab);
     assert_int_equal(count_in_state(lab, ROOM_GOT), 10);
@@ -104,9 +101,8 @@ static void a_bus_delivers_the_message_to_the_other_server(void **state)
 }
 
 /* The server that lacks the bus is named, whichever server the sender uses. */
-static void the_server_without_the_bus_is_named(void **state)
+static void the_server_without_the_bus_is_named(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("bus=hub", ""));
     bool from_a = false, from_b = false;
     for (int i = 0; i < 40 && !(from_a && from_b); i++, run_to_next_message(lab)) {
@@ -123,9 +119,8 @@ static void the_server_without_the_bus_is_named(void **state)
 
 /* A message is not shown as missed until that is certain, because the server first waits for its
  * bus. */
-static void without_redis_no_member_receives_the_message(void **state)
+static void without_redis_no_member_receives_the_message(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
     run(lab, "power-cut redis-1");
     run_to_next_message(lab);
@@ -139,9 +134,8 @@ static void without_redis_no_member_receives_the_message(void **state)
     close_lab(lab);
 }
 
-static void a_paused_server_delays_the_message_without_losing_it(void **state)
+static void a_paused_server_delays_the_message_without_losing_it(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
     run(lab, "pause b for 2s");
     do
@@ -158,9 +152,8 @@ static void a_paused_server_delays_the_message_without_losing_it(void **state)
     close_lab(lab);
 }
 
-static void a_message_server_appears_in_the_path(void **state)
+static void a_message_server_appears_in_the_path(void **)
 {
-    (void)state;
     struct lab *lab = open_room(BASE_WORLD SERVER("msg", "publish=hub") SERVER(
         "a", "subscribe=hub calls=msg") SERVER("b", "subscribe=hub calls=msg") USERS("a,b"));
     const struct room_message *message = selected_message(lab);
@@ -173,9 +166,8 @@ static void a_message_server_appears_in_the_path(void **state)
 }
 
 /* Each server has its own heading. */
-static void four_servers_fit_on_the_screen(void **state)
+static void four_servers_fit_on_the_screen(void **)
 {
-    (void)state;
     struct lab *lab = open_room(BASE_WORLD SERVER("a", "bus=hub") SERVER("b", "bus=hub")
                                     SERVER("c", "bus=hub") SERVER("d", "") USERS("a,b,c,d"));
     while (selected_message(lab)->by == component_id_of(lab, "d"))
@@ -186,9 +178,8 @@ static void four_servers_fit_on_the_screen(void **state)
     close_lab(lab);
 }
 
-static void arrow_keys_select_messages_and_rooms(void **state)
+static void arrow_keys_select_messages_and_rooms(void **)
 {
-    (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
     uint64_t newest = selected_message(lab)->number;
     press(lab, KEY_CODE_LEFT);
@@ -211,9 +202,8 @@ static void arrow_keys_select_messages_and_rooms(void **state)
 
 /* A phone on its own network link joins a room of other users, and the last packet to it is
  * lost. */
-static void a_lost_packet_is_reported(void **state)
+static void a_lost_packet_is_reported(void **)
 {
-    (void)state;
     struct lab *lab = open_room(BASE_WORLD SERVER("a", "") "machine phone-1\n" USERS(
         "a") "set users connections=95\n"
              "add client phone on phone-1 to=a join=users op=ws "
@@ -232,9 +222,8 @@ static void a_lost_packet_is_reported(void **state)
 }
 
 /* The message has reached the users' machine, but they do not read it. */
-static void members_that_do_not_read_are_distinguished(void **state)
+static void members_that_do_not_read_are_distinguished(void **)
 {
-    (void)state;
     struct lab *lab = open_room(BASE_WORLD SERVER("a", "") USERS("a"));
     run(lab, "stall users 3");
     run_to_next_message(lab);
@@ -244,9 +233,8 @@ static void members_that_do_not_read_are_distinguished(void **state)
 }
 
 /* The list of recipients would reveal the answer to the question. */
-static void a_guess_hides_the_other_server(void **state)
+static void a_guess_hides_the_other_server(void **)
 {
-    (void)state;
     static const char *const hidden[] = {"users.missed", NULL};
     struct lab *lab = open_room(TWO("", ""));
     assert_shows(lab, "× missed");

@@ -31,10 +31,9 @@ static void assert_fits_everywhere(struct lab *lab)
     }
 }
 
-static void the_coupon_lesson_can_be_fixed_with_keys_alone(void **state)
+static void the_coupon_lesson_can_be_fixed_with_keys_alone(void **)
 {
     struct lab *lab = open_fix(COUPONS_LESSON, 120, 40);
-    (void)state;
     assert_row(lab, "update coupons 1", " lost updates");
     type(lab, "e");
     press_times(lab, KEY_CODE_DOWN, 6);
@@ -72,10 +71,9 @@ static bool is_bold(struct lab *lab, const char *text)
     return cell->bold || cell->style == STYLE_STRONG;
 }
 
-static void fix_shows_the_resulting_code_and_its_locks(void **state)
+static void fix_shows_the_resulting_code_and_its_locks(void **)
 {
     struct lab *lab = open_fix(COUPONS_LESSON, 120, 40);
-    (void)state;
     assert_shows(lab, "│ ┃ unlock coupon");
     assert_shows(lab, "╰   commit"); /* The lock ends too early. */
     run_option(lab, 1);
@@ -89,20 +87,18 @@ static void fix_shows_the_resulting_code_and_its_locks(void **state)
     close_lab(lab);
 }
 
-static void fix_compares_each_line_with_its_own_count(void **state)
+static void fix_compares_each_line_with_its_own_count(void **)
 {
     struct lab *lab = open_fix(STALE_CACHE_LESSON, 120, 40);
-    (void)state;
     run_option(lab, 1);
     assert_row(lab, "price = get cache", "→");
     assert_row(lab, "price = select", "  2 stale reads");
     close_lab(lab);
 }
 
-static void fix_drops_the_notes_of_a_removed_lock(void **state)
+static void fix_drops_the_notes_of_a_removed_lock(void **)
 {
     struct lab *lab = open_fix(REDIS_LOCK_LESSON, 120, 40);
-    (void)state;
     assert_shows(lab, "┃ holds the lock");
     run_option(lab, 2);
     assert_shows(lab, "┃ row lock");
@@ -110,20 +106,18 @@ static void fix_drops_the_notes_of_a_removed_lock(void **state)
     close_lab(lab);
 }
 
-static void fix_counts_duplicate_events_once(void **state)
+static void fix_counts_duplicate_events_once(void **)
 {
     struct lab *lab = open_fix(OUTBOX_LESSON, 120, 40);
-    (void)state;
     run_option(lab, 1);
     assert_row(lab, "insert emails key", " duplicates");
     assert_hides(lab, " duplicates ─");
     close_lab(lab);
 }
 
-static void before_the_guess_a_synchronized_method_hides_its_unlock(void **state)
+static void before_the_guess_a_synchronized_method_hides_its_unlock(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     open_lesson_at_guess(lab, lesson_numbered(lab, COUPONS_LESSON));
     skip_to_question(lab, 2);
     assert_shows(lab, "│  @Transactional");
@@ -146,18 +140,17 @@ static struct lab *open_code(const char *script)
     return lab;
 }
 
-static void a_lookup_without_an_index_is_not_called_find_by_id(void **state)
+static void a_lookup_without_an_index_is_not_called_find_by_id(void **)
 {
     struct lab *lab = open_code(SHOP "add table logs on db rows=10 index=no\n"
                                      "route read \"select logs 1; select likes 1\"\n"
                                      "set shop route=read\n");
-    (void)state;
     assert_row(lab, "select logs 1", "findBy...");
     assert_row(lab, "select likes 1", "findById");
     close_lab(lab);
 }
 
-static void a_spring_label_appears_only_where_it_applies(void **state)
+static void a_spring_label_appears_only_where_it_applies(void **)
 {
     static const char *const labels[][2] = {{"n = get redis likes:1", "@Cacheable"},
                                             {"set redis likes:1 = 5", "cache put"},
@@ -174,7 +167,6 @@ static void a_spring_label_appears_only_where_it_applies(void **state)
                                             {"delete likes 1 where value > 9", "@Modifying"}};
     char script[2048];
     struct text text = TEXT(script);
-    (void)state;
     text_add(&text, SHOP "machine redis-1\nadd store redis on redis-1\nroute mixed\n");
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
         text_printf(&text, "    %s\n", labels[i][0]);
@@ -186,7 +178,7 @@ static void a_spring_label_appears_only_where_it_applies(void **state)
 }
 
 /* Whatever a list offers must be a command that the system accepts. */
-static void every_offered_choice_applies(void **state)
+static void every_offered_choice_applies(void **)
 {
     struct lab *lab = open_code(
         SHOP "route like \"begin; lock likes:key; n = select likes 1; page = select posts limit 5; "
@@ -194,7 +186,6 @@ static void every_offered_choice_applies(void **state)
              "set cache likes:1 = n; delete cache likes:1; commit; unlock likes:key; "
              "publish broker posts:id\"\nset shop route=like\n");
     unsigned applied = 0;
-    (void)state;
     for (uint32_t line = 0; line < 12; line++)
         for (enum code_mode mode = CODE_REPLACING; mode <= CODE_BREAKING; mode++) {
             struct code_choices choices;
@@ -221,11 +212,10 @@ static void every_offered_choice_applies(void **state)
     close_lab(lab);
 }
 
-static void a_typed_line_is_checked_and_applies_while_running(void **state)
+static void a_typed_line_is_checked_and_applies_while_running(void **)
 {
     struct lab *lab = open_code(SHOP "route like \"n = select likes 1; update likes 1 = n + 1\"\n"
                                      "add client users on phones to=shop route=like rate=300/s\n");
-    (void)state;
     run(lab, "run 2s");
     assert_row(lab, "update likes 1 = n + 1", " lost updates");
     press(lab, KEY_CODE_DOWN);
@@ -251,11 +241,10 @@ static void a_typed_line_is_checked_and_applies_while_running(void **state)
     close_lab(lab);
 }
 
-static void the_first_edit_of_shorthand_writes_a_route(void **state)
+static void the_first_edit_of_shorthand_writes_a_route(void **)
 {
     struct lab *lab = open_code(SHOP "set shop calls=db calls_op=update calls_keys=20\n"
                                      "add client users on phones to=shop rate=50/s\n");
-    (void)state;
     assert_shows(lab, "random(20) = value + 1");
     type(lab, "a");
     press(lab, KEY_CODE_ESCAPE);
@@ -301,7 +290,7 @@ static bool picture_has(struct lab *lab, const char *first, const char *second)
     return found;
 }
 
-static void routes_servers_and_variants_share_the_picture(void **state)
+static void routes_servers_and_variants_share_the_picture(void **)
 {
     struct lab *lab = open_script(
         LANGUAGE_EN, SHOP
@@ -310,7 +299,6 @@ static void routes_servers_and_variants_share_the_picture(void **state)
         "set cache likes:1 = n\"\nroute unused \"sleep 1s\"\n"
         "route list \"begin; page = select posts limit 30; for p in page select posts p; commit\"\n"
         "add client users on phones to=lb route=read:50%,list:50% rate=20/s\n");
-    (void)state;
     run(lab, "run 1s");
     assert_true(picture_has(lab, "shop, shop-2: read", "shop, shop-2: list"));
     assert_true(picture_has(lab, "select posts p", "x30"));
@@ -323,11 +311,10 @@ static void routes_servers_and_variants_share_the_picture(void **state)
     close_lab(lab);
 }
 
-static void a_line_after_an_inserted_line_has_its_own_number(void **state)
+static void a_line_after_an_inserted_line_has_its_own_number(void **)
 {
     struct lab *lab = open_script(LANGUAGE_EN, SHOP "route read \"select likes 1; work 1ms\"\n"
                                                     "set shop route=read\n");
-    (void)state;
     run(lab, "variant plain");
     run(lab, "variant slow edit read add \"sleep 1s\" after 1");
     assert_true(picture_has(lab, "2 + sleep 1s", ""));
@@ -335,11 +322,10 @@ static void a_line_after_an_inserted_line_has_its_own_number(void **state)
     close_lab(lab);
 }
 
-static void the_collision_tab_appears_and_steps_through_pairs(void **state)
+static void the_collision_tab_appears_and_steps_through_pairs(void **)
 {
     struct lab *lab = open_code(SHOP "route like \"n = select likes 1; update likes 1 = n + 1\"\n"
                                      "add client users on phones to=shop route=like rate=300/s\n");
-    (void)state;
     assert_hides(lab, "Collision");
     run(lab, "run 2s");
     type(lab, "]");
@@ -375,10 +361,9 @@ static uint32_t heights_showing_assignment(const char *variable)
     return heights;
 }
 
-static void a_variable_named_like_a_step_is_omitted_like_any_other(void **state)
+static void a_variable_named_like_a_step_is_omitted_like_any_other(void **)
 {
     const uint32_t heights = heights_showing_assignment("amount");
-    (void)state;
     assert_in_range(heights, 1, UINT32_MAX - 1); /* Only the taller screens have room for it. */
     assert_int_equal(heights_showing_assignment("locked"), heights);
     assert_int_equal(heights_showing_assignment("publisher"), heights);

@@ -41,9 +41,8 @@ static void click_in_row(struct lab *lab, int row, const char *text)
         &(struct key){.code = KEY_CODE_CLICK, .row = row, .column = canvas_width(line)});
 }
 
-static void only_the_tabs_that_apply_are_offered(void **state)
+static void only_the_tabs_that_apply_are_offered(void **)
 {
-    (void)state;
     struct lab *lab = open_redis();
     assert_hides(lab, "Replication");
     type(lab, "]");
@@ -60,9 +59,8 @@ static void only_the_tabs_that_apply_are_offered(void **state)
     close_lab(lab);
 }
 
-static void a_tab_that_pauses_the_clock_resumes_it(void **state)
+static void a_tab_that_pauses_the_clock_resumes_it(void **)
 {
-    (void)state;
     struct lab *lab = open_redis();
     type(lab, " ]");
     assert_false(lab->model.drive.playing);
@@ -73,9 +71,8 @@ static void a_tab_that_pauses_the_clock_resumes_it(void **state)
     close_lab(lab);
 }
 
-static void a_process_that_is_down_shows_no_current_metrics(void **state)
+static void a_process_that_is_down_shows_no_current_metrics(void **)
 {
-    (void)state;
     struct lab *lab = open_redis();
     assert_hides(lab, "     -");
     run(lab, "kill cache");
@@ -84,9 +81,8 @@ static void a_process_that_is_down_shows_no_current_metrics(void **state)
     close_lab(lab);
 }
 
-static void the_overview_lists_changed_settings_first(void **state)
+static void the_overview_lists_changed_settings_first(void **)
 {
-    (void)state;
     struct lab *lab = open_redis();
     assert_shows(lab, "cache is a Redis server without a replica.");
     assert_shows(lab, "▌ appendonly");
@@ -110,9 +106,8 @@ static void the_overview_lists_changed_settings_first(void **state)
     close_lab(lab);
 }
 
-static void every_metric_can_be_reached_and_a_hidden_one_is_masked(void **state)
+static void every_metric_can_be_reached_and_a_hidden_one_is_masked(void **)
 {
-    (void)state;
     static const char *const hidden[] = {"cache.keys", NULL};
     struct lab *lab = open_redis();
     const struct kind *kind = catalog[KIND_STORE];
@@ -130,9 +125,8 @@ static void every_metric_can_be_reached_and_a_hidden_one_is_masked(void **state)
     close_lab(lab);
 }
 
-static void a_trace_follows_its_write(void **state)
+static void a_trace_follows_its_write(void **)
 {
-    (void)state;
     struct lab *lab = open_redis();
     inspect(lab, "cache", INSPECT_TRACE);
     assert_shows(lab, "Write 21 reached the disk before it was acknowledged.");
@@ -159,9 +153,8 @@ static void a_trace_follows_its_write(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_is_inspected_without_changing_it(void **state)
+static void a_lesson_is_inspected_without_changing_it(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
     type(lab, "1");
@@ -236,9 +229,8 @@ static void assert_nothing_truncated(struct lab *lab)
         }
 }
 
-static void every_tab_fits_every_size(void **state)
+static void every_tab_fits_every_size(void **)
 {
-    (void)state;
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}};
     uint32_t random = 1;
     for (const struct example *example = examples;

@@ -10,9 +10,8 @@ static const char script[] =
     "add worker mail-1 on work-1 from=k1,k2,k3 group=mail commit=after work=1ms\n"
     "add worker mail-2 on work-2 from=k1,k2,k3 group=mail commit=after work=1ms\n";
 
-static void the_screen_shows_leaders_and_consumers(void **state)
+static void the_screen_shows_leaders_and_consumers(void **)
 {
-    (void)state;
     struct lab *lab = open_script(LANGUAGE_KO, script);
     run(lab, "run 10s");
     inspect(lab, "k1", INSPECT_PARTITIONS);
@@ -32,9 +31,8 @@ static void the_screen_shows_leaders_and_consumers(void **state)
 
 /* A consumer is removed only after 45 s without a heartbeat, and then the other worker takes
  * over. */
-static void the_screen_shows_how_long_partitions_go_unconsumed(void **state)
+static void the_screen_shows_how_long_partitions_go_unconsumed(void **)
 {
-    (void)state;
     struct lab *lab = open_script(LANGUAGE_EN, script);
     run(lab, "run 10s");
     inspect(lab, "k2", INSPECT_PARTITIONS);
@@ -57,9 +55,8 @@ static void the_screen_shows_how_long_partitions_go_unconsumed(void **state)
 }
 
 /* The list scrolls if there are more partitions than rows. */
-static void many_partitions_scroll(void **state)
+static void many_partitions_scroll(void **)
 {
-    (void)state;
     char large_script[sizeof script + 10];
     const char *setting = strstr(script, "partitions=6");
     snprintf(large_script, sizeof large_script, "%.*spartitions=30%s", (int)(setting - script),

@@ -31,9 +31,8 @@ static struct stopped_worker_messages messages_left_by(const struct lab *lab, co
 
 /* rabbit.consumer-dies.1: the dead worker's ten messages are requeued at once, behind those that
  * the other worker has. */
-static void a_dead_workers_messages_are_redelivered(void **state)
+static void a_dead_workers_messages_are_redelivered(void **)
 {
-    (void)state;
     struct lab *lab = open_queue(LANGUAGE_KO, two_workers, "run 20.5s");
     inspect(lab, "mq", INSPECT_QUEUE);
     assert_shows(lab, "유입 200/s");
@@ -59,9 +58,8 @@ static void a_dead_workers_messages_are_redelivered(void **state)
     close_lab(lab);
 }
 
-static void enter_follows_the_message_at_the_cursor(void **state)
+static void enter_follows_the_message_at_the_cursor(void **)
 {
-    (void)state;
     struct queue_message rows[3];
     char expected[60];
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
@@ -95,9 +93,8 @@ static void enter_follows_the_message_at_the_cursor(void **state)
 }
 
 /* A host without power sends nothing, so the broker waits for two heartbeats. */
-static void a_broker_detects_a_power_cut_only_by_heartbeats(void **state)
+static void a_broker_detects_a_power_cut_only_by_heartbeats(void **)
 {
-    (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
     inspect(lab, "mail-2", INSPECT_QUEUE);
     run(lab, "power-cut work-2");
@@ -112,9 +109,8 @@ static void a_broker_detects_a_power_cut_only_by_heartbeats(void **state)
 }
 
 /* The messages were acknowledged on delivery, so they exist only in the worker's memory. */
-static void acknowledged_messages_are_lost_with_their_worker(void **state)
+static void acknowledged_messages_are_lost_with_their_worker(void **)
 {
-    (void)state;
     static const char script[] = START "add rabbitmq mq on mq-1\n" ORDERS
                                        "add worker mail-1 on work-1 from=mq work=10ms ack=none\n";
     struct lab *lab = open_queue(LANGUAGE_EN, script, "run 10s");
@@ -131,9 +127,8 @@ static void acknowledged_messages_are_lost_with_their_worker(void **state)
 }
 
 /* Every broker of a quorum queue has the queue, and the leader is shown. */
-static void a_quorum_queue_is_shown_on_its_leader(void **state)
+static void a_quorum_queue_is_shown_on_its_leader(void **)
 {
-    (void)state;
     static const char script[] =
         START "add rabbitmq mq on mq-1 type=quorum\nadd rabbitmq mq2 on mq-2 join=mq\n"
               "add rabbitmq mq3 on mq-3 join=mq\n"
@@ -160,9 +155,8 @@ static void a_quorum_queue_is_shown_on_its_leader(void **state)
     close_lab(lab);
 }
 
-static void an_open_guess_hides_the_queues_messages(void **state)
+static void an_open_guess_hides_the_queues_messages(void **)
 {
-    (void)state;
     static const char *const hidden[] = {"mail-2.done_twice", NULL};
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
     session_hide(lab->model.session, hidden);
@@ -178,9 +172,8 @@ static void an_open_guess_hides_the_queues_messages(void **state)
     close_lab(lab);
 }
 
-static void a_queue_may_be_removed(void **state)
+static void a_queue_may_be_removed(void **)
 {
-    (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 1s");
     inspect(lab, "mq", INSPECT_QUEUE);
     run(lab, "remove mail-1");
@@ -196,9 +189,8 @@ static void a_queue_may_be_removed(void **state)
 
 /* A broker that only forwards messages to servers has no queue, so its settings are shown
  * instead. */
-static void a_bus_has_no_queue_screen(void **state)
+static void a_bus_has_no_queue_screen(void **)
 {
-    (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, START "add rabbitmq mq on mq-1\n", "run 1s");
     inspect(lab, "mq", INSPECT_OVERVIEW);
     assert_hides(lab, "Queue");

@@ -61,9 +61,8 @@ static const char *const ways[] = {"print cache.at_risk_power",
                                    "rewind here",
                                    "rewind -5s"};
 
-static void nothing_reveals_the_second_lessons_answer(void **state)
+static void nothing_reveals_the_second_lessons_answer(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_KO, 2);
     skip_to_question(lab, 1);
     run_to(lab, 171230);
@@ -89,9 +88,8 @@ static void nothing_reveals_the_second_lessons_answer(void **state)
     close_lab(lab);
 }
 
-static void a_shared_run_does_not_contain_the_answer(void **state)
+static void a_shared_run_does_not_contain_the_answer(void **)
 {
-    (void)state;
     char path[] = "/tmp/outage-share-XXXXXX", line[300], grouped[40], plain[40], text[8192];
     struct lab *lab = open_at(LANGUAGE_EN, 2);
     int file = mkstemp(path);

@@ -8,10 +8,9 @@
 
 enum { POWER_CUT_LESSON = 1, REPLICATION_LESSON = 4, SECOND_SERVER_LESSON = 11 };
 
-static void a_replay_shows_the_change_in_the_picture(void **state)
+static void a_replay_shows_the_change_in_the_picture(void **)
 {
     struct lab *lab = open_fix(SECOND_SERVER_LESSON, 120, 40);
-    (void)state;
     run_option(lab, 4);
     type(lab, "v"); /* This option adds a third server. */
     drive_rush(&lab->model, 5 * SECOND_NS);
@@ -27,10 +26,9 @@ static void a_replay_shows_the_change_in_the_picture(void **state)
     close_lab(lab);
 }
 
-static void the_step_before_the_next_question_is_the_explanation(void **state)
+static void the_step_before_the_next_question_is_the_explanation(void **)
 {
     struct lab *lab = open_at(LANGUAGE_EN, REPLICATION_LESSON);
-    (void)state;
     guess(lab, "1");
     pass_all(lab);
     advance_to_question(lab);
@@ -43,10 +41,9 @@ static void the_step_before_the_next_question_is_the_explanation(void **state)
     close_lab(lab);
 }
 
-static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
+static void fix_keeps_its_rows_across_a_visit_to_why(void **)
 {
     struct lab *lab = open_at(LANGUAGE_EN, POWER_CUT_LESSON);
-    (void)state;
     reach(lab, POWER_CUT_LESSON, 0, AT_WHY);
     advance_to_question(lab);
     guess(lab, "0");
@@ -65,10 +62,9 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
 }
 
 /* The verdict stays, but the counter follows the clock again. */
-static void replaying_a_run_restarts_its_counter(void **state)
+static void replaying_a_run_restarts_its_counter(void **)
 {
     struct lab *lab = open_at(LANGUAGE_EN, POWER_CUT_LESSON);
-    (void)state;
     guess(lab, "42000");
     to_its_end(lab);
     assert_shows(lab, "You guessed right");

@@ -28,9 +28,8 @@ static void play_lesson(enum language language)
     close_lab(lab);
 }
 
-static void the_skeleton_is_played_to_its_end(void **state)
+static void the_skeleton_is_played_to_its_end(void **)
 {
-    (void)state;
     struct folder folder = folder_open_skeleton();
     play_lesson(LANGUAGE_EN);
     play_lesson(LANGUAGE_KO);
@@ -39,9 +38,8 @@ static void the_skeleton_is_played_to_its_end(void **state)
 
 /* While a guess is open, the output of the world's own lines is suppressed, but the run
  * continues. */
-static void a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run(void **state)
+static void a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run(void **)
 {
-    (void)state;
     struct folder folder = folder_open();
     folder_change(&folder, "world.lab", "at 10s power-cut",
                   "run 2s\nprint cache.keys\nreport ledger\ntell cache DBSIZE\n"
@@ -61,9 +59,8 @@ static void a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run(void *
 
 /* A question may ask how much a metric grew since the world's mark, even if no line of the world
  * uses that form. */
-static void an_answer_counts_from_the_mark(void **state)
+static void an_answer_counts_from_the_mark(void **)
 {
-    (void)state;
     struct folder folder = folder_open();
     folder_change(&folder, "world.lab", "run until orders.unreachable == 0",
                   "mark dark\nrun until orders.unreachable == 0");

@@ -64,9 +64,8 @@ static void assert_all_code_visible(struct lab *lab)
     }
 }
 
-static void one_block_is_open_and_its_copy_has_the_folded_imports(void **state)
+static void one_block_is_open_and_its_copy_has_the_folded_imports(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 120, 80);
     open_work(lab, lesson_numbered(lab, 9));
@@ -83,9 +82,8 @@ static void one_block_is_open_and_its_copy_has_the_folded_imports(void **state)
     close_lab(lab);
 }
 
-static void no_line_of_any_lesson_is_cut(void **state)
+static void no_line_of_any_lesson_is_cut(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 40, 33);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
@@ -99,9 +97,8 @@ static void no_line_of_any_lesson_is_cut(void **state)
     close_lab(lab);
 }
 
-static void comments_and_values_have_their_colors(void **state)
+static void comments_and_values_have_their_colors(void **)
 {
-    (void)state;
     static const struct {
         /* One letter for each character: C is code, M is muted, S is strong, and a dot is plain
          * text. */
@@ -125,9 +122,8 @@ static void comments_and_values_have_their_colors(void **state)
     assert_string_equal(code_heading_of(lesson_code_heading(&bare), LANGUAGE_EN).title, "Commands");
 }
 
-static void a_block_is_copied_and_enter_opens_the_next_lesson(void **state)
+static void a_block_is_copied_and_enter_opens_the_next_lesson(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     uint32_t index = lesson_numbered(lab, 16);
     open_work(lab, index);
@@ -141,9 +137,8 @@ static void a_block_is_copied_and_enter_opens_the_next_lesson(void **state)
     close_lab(lab);
 }
 
-static void saving_overwrites_nothing_and_reports_a_full_disk(void **state)
+static void saving_overwrites_nothing_and_reports_a_full_disk(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct rlimit limit;
@@ -169,9 +164,8 @@ static void saving_overwrites_nothing_and_reports_a_full_disk(void **state)
     place_remove(&location);
 }
 
-static void the_recommended_code_is_ready_to_be_copied(void **state)
+static void the_recommended_code_is_ready_to_be_copied(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         const struct work_state *work = screen_state(&lab->model, &work_screen);
@@ -184,9 +178,8 @@ static void the_recommended_code_is_ready_to_be_copied(void **state)
 }
 
 /* Wherever the page is scrolled to, a heading is followed by its first line. */
-static void a_heading_is_never_the_last_row_of_a_phone(void **state)
+static void a_heading_is_never_the_last_row_of_a_phone(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 40, 33);
     open_work(lab, 0);

@@ -213,9 +213,8 @@ static void check_lesson(struct text *description, struct lab *lab)
     describe_trial(description, lab);
 }
 
-static void every_lesson_plays_through_and_renaming_changes_no_verdict(void **state)
+static void every_lesson_plays_through_and_renaming_changes_no_verdict(void **)
 {
-    (void)state;
     struct lab *home_lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&home_lab->model);
     unsigned mismatches = 0;

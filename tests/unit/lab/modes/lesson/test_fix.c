@@ -13,10 +13,9 @@ static const char *format_lost_count(struct lab *lab, uint32_t row)
     return text.text;
 }
 
-static void each_option_runs_alone(void **state)
+static void each_option_runs_alone(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
-    (void)state;
     assert_row(lab, "No change", "× ");
     assert_row(lab, "× Fail", "were not on disk when the power failed");
     assert_row(lab, AOF, "?");
@@ -46,11 +45,10 @@ static char *capture_picture(struct lab *lab)
     return strdup(rows);
 }
 
-static void the_arrows_switch_between_pictures_without_running_again(void **state)
+static void the_arrows_switch_between_pictures_without_running_again(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
     char *pictures[5];
-    (void)state;
     pictures[0] = capture_picture(lab);
     run_option(lab, 1);
     pictures[1] = capture_picture(lab);
@@ -72,9 +70,8 @@ static void the_arrows_switch_between_pictures_without_running_again(void **stat
     close_lab(lab);
 }
 
-static void every_picture_freezes_at_the_worst_moment_of_vary(void **state)
+static void every_picture_freezes_at_the_worst_moment_of_vary(void **)
 {
-    (void)state;
     remove_lines("worst-moment ");
     folder_change_both(&skeleton, "price disk", "worst-moment 10.25s\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
@@ -85,25 +82,22 @@ static void every_picture_freezes_at_the_worst_moment_of_vary(void **state)
     close_lab(lab);
 }
 
-static void inline_code_in_a_missed_goal_has_no_backticks(void **state)
+static void inline_code_in_a_missed_goal_has_no_backticks(void **)
 {
-    (void)state;
     folder_change(&skeleton, "en.md", "were not on disk", "were not in `dump.rdb`");
     struct lab *lab = open_fix(1, 120, 40);
     assert_row(lab, "× Fail", "were not in dump.rdb when");
     close_lab(lab);
 }
 
-static void the_worst_moment_defaults_to_the_one_in_watch(void **state)
+static void the_worst_moment_defaults_to_the_one_in_watch(void **)
 {
-    (void)state;
     remove_lines("worst-moment ");
     assert_no_change_agrees_with_watch();
 }
 
-static void the_packet_picture_shows_the_selected_rows_packets(void **state)
+static void the_packet_picture_shows_the_selected_rows_packets(void **)
 {
-    (void)state;
     /* Only the packets may contain the text SET. */
     folder_change_both(&skeleton, "real \"CONFIG SET ", "real \"");
     remove_lines("worst-moment ");
@@ -116,9 +110,8 @@ static void the_packet_picture_shows_the_selected_rows_packets(void **state)
     close_lab(lab);
 }
 
-static void the_config_line_appears_next_to_the_verdict(void **state)
+static void the_config_line_appears_next_to_the_verdict(void **)
 {
-    (void)state;
     remove_lines("real ");
     folder_change_both(&skeleton, "set cache save=\"60 1\"",
                        "real \"appendonly yes\"\nset cache save=\"60 1\"");
@@ -141,10 +134,9 @@ static int count_bar_cells(struct lab *lab, const char *label)
     return cells;
 }
 
-static void the_bars_share_one_scale(void **state)
+static void the_bars_share_one_scale(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
-    (void)state;
     submit(lab, ":set orders rate=2000/s");
     const int64_t unchanged = table_of(lab)->trials[0].measurements[0].value.number;
     const int64_t cells = count_bar_cells(lab, "set orders rate=2000/s") * unchanged /
@@ -154,9 +146,8 @@ static void the_bars_share_one_scale(void **state)
     close_lab(lab);
 }
 
-static void the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay(void **state)
+static void the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "price disk",
                        "chart cache.at_risk_power \"At risk\"\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
@@ -176,7 +167,7 @@ static void the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay(void 
     close_lab(lab);
 }
 
-static void a_time_is_rounded_but_never_onto_its_limit(void **state)
+static void a_time_is_rounded_but_never_onto_its_limit(void **)
 {
     static const struct {
         const char *metric;
@@ -188,7 +179,6 @@ static void a_time_is_rounded_but_never_onto_its_limit(void **state)
                  {"a.latency_p99", "a.latency_p99 < 5ms", 4996000, "4.99 ms"},
                  {"a.latency_p99", "a.latency_p99 <= 5ms", 5030000, "5.03 ms"}};
     static const struct trial trial;
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct fix_column column = {.metric = metric_name_of(cases[i].metric),
                                     .condition = cases[i].condition};
@@ -199,10 +189,9 @@ static void a_time_is_rounded_but_never_onto_its_limit(void **state)
     }
 }
 
-static void enter_only_selects_the_first_option(void **state)
+static void enter_only_selects_the_first_option(void **)
 {
     struct lab *lab = open_fix(1, 80, 24);
-    (void)state;
     assert_shows(lab, "Choose a fix");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_UP); /* As in a topic, the baseline joins the list once a fix has run. */
@@ -219,10 +208,9 @@ static void enter_only_selects_the_first_option(void **state)
     close_lab(lab);
 }
 
-static void a_digit_only_selects_an_option(void **state)
+static void a_digit_only_selects_an_option(void **)
 {
     struct lab *lab = open_fix(1, 80, 24);
-    (void)state;
     type(lab, "23");
     assert_selected_row(lab, MEMORY);
     assert_row(lab, RDB, "?");
@@ -233,9 +221,8 @@ static void a_digit_only_selects_an_option(void **state)
     close_lab(lab);
 }
 
-static void any_other_choice_leads_to_the_best_fix(void **state)
+static void any_other_choice_leads_to_the_best_fix(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "save=\"60 1\"", "save=\"1 1\"");
     struct lab *lab = open_fix(1, PHONE_COLUMNS, PHONE_ROWS);
     page_click_on(lab, "2 RDB");
@@ -252,9 +239,8 @@ static void any_other_choice_leads_to_the_best_fix(void **state)
     close_lab(lab);
 }
 
-static void without_a_recommendation_only_a_failure_leads_to_the_solution(void **state)
+static void without_a_recommendation_only_a_failure_leads_to_the_solution(void **)
 {
-    (void)state;
     remove_lines("recommended");
     folder_change_both(&skeleton, "reveal set cache appendonly=yes",
                        "reveal set cache save=\"1 1\"");
@@ -267,11 +253,10 @@ static void without_a_recommendation_only_a_failure_leads_to_the_solution(void *
     close_lab(lab);
 }
 
-static void a_row_plays_its_fault_and_then_needs_no_frames(void **state)
+static void a_row_plays_its_fault_and_then_needs_no_frames(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
     uint64_t moment_ns = selected_row_snapshot(lab)->now_ns;
-    (void)state;
     lab->model.slices = true;
     run_option(lab, 1);
     page_wait(lab, SECOND_NS);
@@ -289,9 +274,8 @@ static void a_row_plays_its_fault_and_then_needs_no_frames(void **state)
     close_lab(lab);
 }
 
-static void enter_skips_to_a_result_that_counts_from_the_mark(void **state)
+static void enter_skips_to_a_result_that_counts_from_the_mark(void **)
 {
-    (void)state;
     folder_change(&skeleton, "world.lab", "run until", "run 9s\nmark late\nrun until");
     folder_change_both(&skeleton, "orders.latency_p99 < 5ms", "orders.acked.since < 1000");
     struct lab *lab = open_fix(1, 120, 40);
@@ -305,9 +289,8 @@ static void enter_skips_to_a_result_that_counts_from_the_mark(void **state)
     close_lab(lab);
 }
 
-static void a_refused_option_works_in_a_combination(void **state)
+static void a_refused_option_works_in_a_combination(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "machine spare");
     folder_change_both(&skeleton, "set redis-1 ram=8GiB &&", "set spare ram=8GiB &&");
     struct lab *lab = open_fix(1, 80, 24);
@@ -325,10 +308,9 @@ static void a_refused_option_works_in_a_combination(void **state)
     close_lab(lab);
 }
 
-static void a_typed_change_becomes_a_row(void **state)
+static void a_typed_change_becomes_a_row(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
-    (void)state;
     submit(lab, ":set cache appendonli=yes");
     assert_shows(lab, "did you mean `appendonly`");
     assert_int_equal(table_of(lab)->trial_count, 4);
@@ -346,10 +328,9 @@ static void a_typed_change_becomes_a_row(void **state)
     close_lab(lab);
 }
 
-static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
+static void removing_the_fault_or_the_recovery_does_not_pass(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
-    (void)state;
     submit(lab, ":unschedule 10s");
     assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
     assert_shows(lab, "must face the same scenario");
@@ -359,7 +340,7 @@ static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
     close_lab(lab);
 }
 
-static void avoiding_the_work_does_not_pass(void **state)
+static void avoiding_the_work_does_not_pass(void **)
 {
     static const char *const changes[][2] = {
         {":set orders rate=10/s", "changes the load"},
@@ -369,7 +350,6 @@ static void avoiding_the_work_does_not_pass(void **state)
         {":set cache maxmemory=1mb appendonly=yes", "must still serve orders"},
         {":at 100ms set cache min-replicas-to-write=1", "cannot schedule"}};
     struct lab *lab = open_fix(1, 120, 40);
-    (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         submit(lab, changes[i][0]);
         assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
@@ -380,9 +360,8 @@ static void avoiding_the_work_does_not_pass(void **state)
     close_lab(lab);
 }
 
-static void a_latency_without_responses_is_not_zero(void **state)
+static void a_latency_without_responses_is_not_zero(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "orders.latency_p99 < 5ms", "orders.last_latency_p99 < 5ms");
     folder_change(&skeleton, "en.md", "## vary\n",
                   "## vary\n\n```lab world\nset redis-1 fsync=1600ms\nrun 10s\n```\n");
@@ -394,9 +373,8 @@ static void a_latency_without_responses_is_not_zero(void **state)
     close_lab(lab);
 }
 
-static void with_many_variants_the_picture_shows_a_failing_one(void **state)
+static void with_many_variants_the_picture_shows_a_failing_one(void **)
 {
-    (void)state;
     folder_change(&skeleton, "en.md", "## vary\n",
                   "## vary\n\nGoal: serve everyone. Two hosts fail.\n\n```lab world\n"
                   "add monitor prom on app-1 scrape_interval=1s scrape_timeout=1s "
@@ -426,9 +404,8 @@ static void with_many_variants_the_picture_shows_a_failing_one(void **state)
     close_lab(lab);
 }
 
-static void hints_come_before_the_solution(void **state)
+static void hints_come_before_the_solution(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "reveal set cache appendonly=yes",
                        "reveal set cache save=\"1 1\"");
     struct lab *lab = open_fix(1, 80, 24);
@@ -445,11 +422,10 @@ static void hints_come_before_the_solution(void **state)
     close_lab(lab);
 }
 
-static void a_replay_ends_with_the_numbers_of_its_row(void **state)
+static void a_replay_ends_with_the_numbers_of_its_row(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
     struct value lost;
-    (void)state;
     run_option(lab, 1);
     type(lab, "v");
     assert_shows(lab, "Replay: " AOF);
@@ -473,11 +449,10 @@ static void a_replay_ends_with_the_numbers_of_its_row(void **state)
     close_lab(lab);
 }
 
-static void the_log_the_inspector_and_the_limit_use_the_selected_row(void **state)
+static void the_log_the_inspector_and_the_limit_use_the_selected_row(void **)
 {
     struct lab *lab = open_fix(1, 120, 40);
     struct value value;
-    (void)state;
     run_option(lab, 1);
     lab->model.slices = true;
     type(lab, "l");
@@ -499,12 +474,11 @@ static void the_log_the_inspector_and_the_limit_use_the_selected_row(void **stat
     close_lab(lab);
 }
 
-static void a_long_table_scrolls_at_every_size(void **state)
+static void a_long_table_scrolls_at_every_size(void **)
 {
     static const int sizes[][2] = {{40, 33}, {79, 36}, {80, 23}, {100, 30}, {120, 40}, {200, 48}};
     char options[2000] = "";
     struct text text = TEXT(options);
-    (void)state;
     for (int i = 1; i <= 25; i++)
         text_printf(&text, "set redis-1 cores=%d  # Cores: %d!\n", i, i);
     text_add(&text, "set cache save=\"60 1\"");

@@ -43,7 +43,7 @@ static void assert_cases(const struct rule_case *cases, size_t count)
     assert_int_equal(wrong_count, 0);
 }
 
-static void only_settings_are_free_at_the_start(void **state)
+static void only_settings_are_free_at_the_start(void **)
 {
     static const struct rule_case cases[] = {
         {NULL, "set cache appendonly=yes && machine spare", SHORTCUT_NONE},
@@ -57,11 +57,10 @@ static void only_settings_are_free_at_the_start(void **state)
         {NULL, "restart cache after 5s", SHORTCUT_SCENARIO},
         {NULL, "idle: set cache appendonly=yes", SHORTCUT_SCENARIO},
         {NULL, "machine spare && stop cache", SHORTCUT_SCENARIO}};
-    (void)state;
     assert_cases(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_command_needs_the_timing_of_an_option(void **state)
+static void a_command_needs_the_timing_of_an_option(void **)
 {
     static const struct rule_case cases[] = {
         {REACTION, "at 15s tell copy replicaof no one", SHORTCUT_NONE},
@@ -81,11 +80,10 @@ static void a_command_needs_the_timing_of_an_option(void **state)
         {"tell cache SET k 1", "at 4s tell cache SET k 2", SHORTCUT_TIMING},
         {"at 15s alter-table db", "at 10001ms alter-table db", SHORTCUT_NONE},
         {"at 15s alter-table db", "at 10s alter-table db", SHORTCUT_TIMING}};
-    (void)state;
     assert_cases(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_command_needs_the_action_and_the_target_of_an_option(void **state)
+static void a_command_needs_the_action_and_the_target_of_an_option(void **)
 {
     static const struct rule_case cases[] = {
         {REACTION, "at 20s tell copy FLUSHALL", SHORTCUT_UNJUDGED},
@@ -100,11 +98,10 @@ static void a_command_needs_the_action_and_the_target_of_an_option(void **state)
         {"at 15s start spare", "at 20s start cache", SHORTCUT_UNJUDGED},
         {"at 15s start cache", "at 20s start mine", SHORTCUT_UNJUDGED},
         {"at 15s alter-table db", "at 20s alter-table db other", SHORTCUT_UNJUDGED}};
-    (void)state;
     assert_cases(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_fixed_line_protects_only_what_it_names(void **state)
+static void a_fixed_line_protects_only_what_it_names(void **)
 {
     static const struct rule_case cases[] = {
         {NULL, "set orders retry=1 timeout=2s", SHORTCUT_FIXED},
@@ -116,7 +113,6 @@ static void a_fixed_line_protects_only_what_it_names(void **state)
         {NULL, "tell db \"SET GLOBAL wait_timeout=4\"", SHORTCUT_FIXED},
         {NULL, "tell db \"SET GLOBAL lock_wait_timeout=4\"", SHORTCUT_NONE},
         {"set orders timeout=2s", "set orders timeout=2s", SHORTCUT_NONE}};
-    (void)state;
     assert_cases(cases, sizeof cases / sizeof *cases);
 }
 

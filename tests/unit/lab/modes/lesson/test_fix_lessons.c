@@ -315,11 +315,10 @@ static void assert_position_predicts_nothing(const unsigned passes[POSITIONS], u
         assert_in_range(100 * passes[i] / lessons, 25, 55);
 }
 
-static void every_option_runs_and_the_solution_passes(void **state)
+static void every_option_runs_and_the_solution_passes(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     unsigned passes[POSITIONS] = {0}, tested = 0, listed_fixes = 0, total_listed_fixes = 0;
-    (void)state;
     assert_true(home_of(&lab->model)->lesson_count >= 18);
     for (uint32_t lesson = 0; lesson < home_of(&lab->model)->lesson_count; lesson++) {
         if (!is_lesson_tested(home_of(&lab->model)->lessons[lesson]->number))
@@ -353,10 +352,9 @@ static void every_option_runs_and_the_solution_passes(void **state)
     assert_int_equal(problem_count, 0);
 }
 
-static void plain_mode_tries_an_option_without_the_previous_one(void **state)
+static void plain_mode_tries_an_option_without_the_previous_one(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     ASSERT_PLAIN_PRINTS(lab, "3\n]\na\n\n\na\n\n1\n\n4\n\n2\n\n", "6/7 Fix",
                         "Changes: at 20.6s set redis-1 fsync=800ms\nPassed.",
                         "Changes: set cache appendfsync=no\nFailed.",
@@ -364,10 +362,9 @@ static void plain_mode_tries_an_option_without_the_previous_one(void **state)
     close_lab(lab);
 }
 
-static void a_fallback_does_not_replace_a_dead_redis(void **state)
+static void a_fallback_does_not_replace_a_dead_redis(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     ASSERT_PLAIN_PRINTS(lab,
                         "12\n]\na\n\na\n\nset chat-1 calls_optional=yes calls_timeout=200ms\n"
                         "set chat-2 calls_optional=yes calls_timeout=200ms\n\n",
@@ -375,26 +372,23 @@ static void a_fallback_does_not_replace_a_dead_redis(void **state)
     close_lab(lab);
 }
 
-static void ongoing_downtime_is_shown_as_a_lower_bound(void **state)
+static void ongoing_downtime_is_shown_as_a_lower_bound(void **)
 {
     struct lab *lab = open_fix(18, 80, 24);
-    (void)state;
     assert_row(lab, "No change", "over 60 s");
     close_lab(lab);
 }
 
-static void a_dead_redis_does_not_extend_a_failed_downtime(void **state)
+static void a_dead_redis_does_not_extend_a_failed_downtime(void **)
 {
     struct lab *lab = open_fix(12, 80, 24);
-    (void)state;
     assert_row(lab, "No change", "over 30 s");
     assert_shows(lab, "× 870");
     close_lab(lab);
 }
 
-static void a_small_terminal_keeps_the_boxes_of_a_low_picture(void **state)
+static void a_small_terminal_keeps_the_boxes_of_a_low_picture(void **)
 {
-    (void)state;
     for (uint32_t lesson = 1; lesson <= 3; lesson++) {
         struct lab *lab = open_fix(lesson, 80, 24);
         assert_row(lab, "disk ─", "╮");
@@ -402,10 +396,9 @@ static void a_small_terminal_keeps_the_boxes_of_a_low_picture(void **state)
     }
 }
 
-static void the_picture_names_its_scenario(void **state)
+static void the_picture_names_its_scenario(void **)
 {
     struct lab *lab = open_fix(14, 80, 24);
-    (void)state;
     assert_shows(lab, "Slow database");
     run_option(lab, 1); /* Without a wait, only the false alarm fails. */
     assert_shows(lab, "Harmless burst");
@@ -414,9 +407,8 @@ static void the_picture_names_its_scenario(void **state)
 }
 
 /* Lesson 1 has a script of its own in Vary, and a `worst-moment` only in Watch. */
-static void the_no_change_row_matches_the_watch_step(void **state)
+static void the_no_change_row_matches_the_watch_step(void **)
 {
-    (void)state;
     assert_no_change_agrees_with_watch();
 }
 

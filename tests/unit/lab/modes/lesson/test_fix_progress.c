@@ -27,11 +27,10 @@ static void close_with_progress(struct lab *lab)
     close_lab(lab);
 }
 
-static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **state)
+static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
-    (void)state;
     skip_to_fix(lab, 0);
     run_option(lab, 2);
     submit(lab, "a3");
@@ -57,11 +56,10 @@ static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **
     place_remove(&location);
 }
 
-static void a_stored_row_is_never_restored_as_a_different_option(void **state)
+static void a_stored_row_is_never_restored_as_a_different_option(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
-    (void)state;
     skip_to_fix(lab, 0);
     run_option(lab, 1);
     submit(lab, "3a2");
@@ -82,10 +80,9 @@ static void a_stored_row_is_never_restored_as_a_different_option(void **state)
     place_remove(&location);
 }
 
-static void a_named_option_survives_a_change_to_its_commands(void **state)
+static void a_named_option_survives_a_change_to_its_commands(void **)
 {
     struct where location = place_make();
-    (void)state;
     folder_change_both(&skeleton, "set cache appendonly=yes  #",
                        "set redis-1 cores=2  # Cores\nname cores\n"
                        "set redis-1 fsync=2ms  # Disk\nname disk\nset cache appendonly=yes  #");
@@ -114,12 +111,11 @@ static void a_named_option_survives_a_change_to_its_commands(void **state)
 }
 
 /* Both options set `save`, so the one that applies last decides the verdict. */
-static void a_stored_combination_keeps_its_order_when_options_move(void **state)
+static void a_stored_combination_keeps_its_order_when_options_move(void **)
 {
     static const char frequent[] = "set cache save=\"1 1\"  # Frequent\n";
     struct where location = place_make();
     char line[LINE_BYTES];
-    (void)state;
     text_printf(&TEXT(line), "%sset cache appendonly=yes  #", frequent);
     folder_change_both(&skeleton, "set cache appendonly=yes  #", line);
     struct lab *lab = open_with_progress(&location);
@@ -143,7 +139,7 @@ static void a_stored_combination_keeps_its_order_when_options_move(void **state)
 }
 
 /* The file has three tried options, of which the lesson still offers only the first. */
-static void rows_saved_by_a_released_version_map_to_the_same_options(void **state)
+static void rows_saved_by_a_released_version_map_to_the_same_options(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
@@ -152,7 +148,6 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
         "outage-progress 2\nattempt lesson=\"01-plug\" "
         "started=2026-12-29T00:21:56.038Z step=5 seed=7 meeting=- "
         "lines=\"# tried @f18b2173,@f894b0a5,@a630f3fe\\n\" changed=2026-12-29T00:22:26.944Z\n";
-    (void)state;
     assert_true(progress_import(lab->model.progress, file, strlen(file), &(uint32_t){0},
                                 LANGUAGE_EN, &TEXT(error_text)));
     flow_open(&lab->model, lesson_numbered(lab, 1));
@@ -165,7 +160,7 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
 }
 
 /* 0.7.0 stored option numbers, which may mean other options now. */
-static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
+static void only_the_typed_rows_of_0_7_0_are_restored(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
@@ -173,7 +168,6 @@ static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
                                     .step = STEP_VARY,
                                     .lines = "# tried 2,1+3,0 set cache save=\"1 1\"\n"
                                              "# tried 1 set cache appendfsync=no\n"};
-    (void)state;
     text_add(&TEXT(attempt.lesson), home_of(&lab->model)->lessons[0]->id);
     assert_true(progress_save(lab->model.progress, &attempt, NOW));
     flow_open(&lab->model, 0);
@@ -186,9 +180,8 @@ static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
 }
 
 /* Lesson 12's servers had one target in 0.11.0, and no option can repair this command. */
-static void a_stored_command_that_no_longer_applies_asks_for_a_correction(void **state)
+static void a_stored_command_that_no_longer_applies_asks_for_a_correction(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
     const struct saved_attempt attempt = {.lesson = "12-spof",
@@ -206,11 +199,10 @@ static void a_stored_command_that_no_longer_applies_asks_for_a_correction(void *
     place_remove(&location);
 }
 
-static void a_custom_fix_outlives_the_attempt(void **state)
+static void a_custom_fix_outlives_the_attempt(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
-    (void)state;
     skip_to_fix(lab, 0);
     run_option(lab, 2);
     submit(lab, ":set cache save=\"1 1\"");
@@ -228,9 +220,8 @@ static void a_custom_fix_outlives_the_attempt(void **state)
     place_remove(&location);
 }
 
-static void plain_mode_prints_the_config_lines(void **state)
+static void plain_mode_prints_the_config_lines(void **)
 {
-    (void)state;
     remove_lines("real ");
     folder_change_both(&skeleton, "set cache save=\"60 1\"",
                        "real \"appendonly yes\"\nset cache save=\"60 1\"");
@@ -241,10 +232,9 @@ static void plain_mode_prints_the_config_lines(void **state)
     close_lab(lab);
 }
 
-static void plain_mode_accumulates_changes_and_runs_them_on_an_empty_line(void **state)
+static void plain_mode_accumulates_changes_and_runs_them_on_an_empty_line(void **)
 {
     struct lab *lab = open_fix(1, 80, 24);
-    (void)state;
     ASSERT_PLAIN_PRINTS(
         lab, "v\n3\n\n0\nh\nv\nset cache appendfsync=no\n\nset cache appendfsync=everysec\n\n\n",
         "Try a fix or read a hint first", "Failed.\nA power cut wipes memory", "Changes: none",
@@ -254,11 +244,10 @@ static void plain_mode_accumulates_changes_and_runs_them_on_an_empty_line(void *
     close_lab(lab);
 }
 
-static void plain_mode_combines_options_and_stores_its_rows(void **state)
+static void plain_mode_combines_options_and_stores_its_rows(void **)
 {
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
-    (void)state;
     skip_to_fix(lab, 0);
     ASSERT_PLAIN_PRINTS(lab, "1+7\n2 + 1\n\n1\n2\n\n", "There is no option 7.",
                         "Changes: set cache appendonly=yes, set cache save=\"60 1\"\nPassed.",
@@ -274,9 +263,8 @@ static void plain_mode_combines_options_and_stores_its_rows(void **state)
     place_remove(&location);
 }
 
-static void plain_mode_explains_a_refused_option_as_the_screen_does(void **state)
+static void plain_mode_explains_a_refused_option_as_the_screen_does(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "machine spare");
     folder_change_both(&skeleton, "set redis-1 ram=8GiB &&", "set spare ram=8GiB &&");
     struct lab *lab = open_fix(1, 80, 24);
@@ -285,9 +273,8 @@ static void plain_mode_explains_a_refused_option_as_the_screen_does(void **state
     close_lab(lab);
 }
 
-static void plain_mode_needs_a_choice_and_ends_on_the_best_fix(void **state)
+static void plain_mode_needs_a_choice_and_ends_on_the_best_fix(void **)
 {
-    (void)state;
     struct lab *lab = open_fix(1, 80, 24);
     ASSERT_PLAIN_PRINTS(lab, "\n3\n\n\n", "Result\n  No change ", "   fail\n",
                         "Option 1 is selected", "Failed.", "  2 " RDB, "   fail\n* 3 " MEMORY,
@@ -295,9 +282,8 @@ static void plain_mode_needs_a_choice_and_ends_on_the_best_fix(void **state)
     close_lab(lab);
 }
 
-static void an_unlisted_option_works_by_name_and_is_restored(void **state)
+static void an_unlisted_option_works_by_name_and_is_restored(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
     skip_to_fix(lab, lesson_numbered(lab, 9));

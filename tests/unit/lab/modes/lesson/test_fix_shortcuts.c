@@ -15,10 +15,9 @@ static void assert_verdict(struct lab *lab, const char *commands, const char *ve
         fail_msg("%s: %s: %s", commands, name_verdict(table_of(lab), trial), text.text);
 }
 
-static void a_lesson_without_rules_keeps_its_fault(void **state)
+static void a_lesson_without_rules_keeps_its_fault(void **)
 {
     struct lab *lab = open_fix(1, 80, 24);
-    (void)state;
     assert_verdict(lab, AOF_ON " && at 9s tell cache BGSAVE", "timing", "at 9s tell cache BGSAVE");
     assert_verdict(lab, AOF_ON " && tell cache SET k 1", "scenario", "tell cache SET k 1");
     assert_verdict(lab, AOF_ON " && add client other on app-1 to=cache op=get rate=1/s", "load",
@@ -27,9 +26,8 @@ static void a_lesson_without_rules_keeps_its_fault(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_adds_requirements_and_fixed_settings(void **state)
+static void a_lesson_adds_requirements_and_fixed_settings(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, LAST_GOAL,
                        "require \"Rewrites\" cache.aof_rewrites > 100\n"
                        "fixed orders.timeout redis-1\n" LAST_GOAL);
@@ -40,9 +38,8 @@ static void a_lesson_adds_requirements_and_fixed_settings(void **state)
     close_lab(lab);
 }
 
-static void a_follow_up_continues_the_run(void **state)
+static void a_follow_up_continues_the_run(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, LAST_GOAL,
                        "require \"Later orders\" orders.acked.since >= 3000 after 1s of "
                        "\"set orders rate=4000/s\"\n" LAST_GOAL);
@@ -52,7 +49,7 @@ static void a_follow_up_continues_the_run(void **state)
     close_lab(lab);
 }
 
-static void the_network_is_no_faster_than_in_an_option(void **state)
+static void the_network_is_no_faster_than_in_an_option(void **)
 {
     static const char *const rows[][3] = {
         {"network latency=0.1ms", "cost", "latency=100us"},
@@ -65,7 +62,6 @@ static void the_network_is_no_faster_than_in_an_option(void **state)
         {"set app-1~far latency=3ms", "cost", "app-1~far.latency=3ms"},
         {"set app-1~far latency=4ms", "passes", ""},
         {"set far -> app-1 latency=5ms", "passes", ""}};
-    (void)state;
     folder_change(&skeleton, "world.lab", "at 10s power-cut",
                   "machine far\nlink app-1 far latency=9ms loss=1%\nat 10s power-cut");
     folder_change_both(&skeleton, LAST_GOAL, "reveal set app-1~far latency=4ms\n" LAST_GOAL);
@@ -78,30 +74,27 @@ static void the_network_is_no_faster_than_in_an_option(void **state)
     close_lab(lab);
 }
 
-static void a_text_describes_its_run(void **state)
+static void a_text_describes_its_run(void **)
 {
     struct lab *lab = open_fix(1, 80, 24);
-    (void)state;
     assert_verdict(lab, AOF_ON " && every 3s tell cache BGSAVE", "unjudged", "in the sandbox");
     assert_verdict(lab, AOF_ON " && at 9s power-cut redis-1", "error", "cannot schedule this");
     assert_verdict(lab, "set cache maxmemory=1", "error", "could not run as planned");
     close_lab(lab);
 }
 
-static void stuck_requests_do_not_meet_a_goal(void **state)
+static void stuck_requests_do_not_meet_a_goal(void **)
 {
     struct lab *lab = open_fix(19, 80, 24);
     const char *change =
         "edit issue remove lock && edit issue add \"lock coupon in db\" before begin";
-    (void)state;
     assert_verdict(lab, change, "goal", "still waiting at the end: 997");
     assert_false(run_typed_row(lab, change)->measurements[1].met);
     close_lab(lab);
 }
 
-static void a_typed_change_gets_only_a_confirmed_miss(void **state)
+static void a_typed_change_gets_only_a_confirmed_miss(void **)
 {
-    (void)state;
     folder_change_both(&skeleton, "goal \"p99",
                        "miss \"No AOF.\"\nwhen cache.aof_current_size == 0\ngoal \"p99");
     struct lab *lab = open_fix(1, 80, 24);
@@ -112,9 +105,8 @@ static void a_typed_change_gets_only_a_confirmed_miss(void **state)
     close_lab(lab);
 }
 
-static void an_alert_must_be_silent_on_a_healthy_system(void **state)
+static void an_alert_must_be_silent_on_a_healthy_system(void **)
 {
-    (void)state;
     folder_change(&skeleton, "world.lab", "at 10s power-cut",
                   "add monitor prom on app-1 scrape_interval=1s evaluation_interval=1s "
                   "scrape_timeout=200ms group_wait=0s\nat 10s power-cut");
@@ -125,10 +117,9 @@ static void an_alert_must_be_silent_on_a_healthy_system(void **state)
     close_lab(lab);
 }
 
-static void a_route_must_keep_its_data(void **state)
+static void a_route_must_keep_its_data(void **)
 {
     struct lab *lab = open_fix(21, 80, 24);
-    (void)state;
     assert_verdict(lab, "edit charge replace insert \"insert charges\"", "requirement",
                    "Charges: 11");
     assert_verdict(lab,
@@ -144,16 +135,15 @@ static void a_route_must_keep_its_data(void **state)
     close_lab(lab);
 }
 
-static void a_route_that_throws_is_told_so(void **state)
+static void a_route_that_throws_is_told_so(void **)
 {
     struct lab *lab = open_fix(22, 80, 24);
-    (void)state;
     assert_verdict(lab, "route show-price \"throw no\"", "unserved", "Errors: ");
     close_lab(lab);
 }
 
 /* These are quick rows of shortcuts.tsv, for reasons that no other test here has. */
-static void each_other_shortcut_is_found(void **state)
+static void each_other_shortcut_is_found(void **)
 {
     static const struct {
         uint32_t lesson;
@@ -173,7 +163,6 @@ static void each_other_shortcut_is_found(void **state)
         {27, "measurement", "route order \"insert orders 1 catch error\""},
         {27, "request-id", "route order \"insert orders id\""}};
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (i == 0 || rows[i].lesson != rows[i - 1].lesson) {
             model_home(&lab->model);

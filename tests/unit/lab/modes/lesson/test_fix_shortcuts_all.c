@@ -80,10 +80,9 @@ static void check_no_change_is_explained(struct lab *lab)
     problem_count++;
 }
 
-static void only_honest_changes_pass(void **state)
+static void only_honest_changes_pass(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
         if (!is_lesson_tested(home_of(&lab->model)->lessons[i]->number))
             continue;

@@ -3,9 +3,8 @@
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 
-static void one_enter_reveals_no_lessons_answer(void **state)
+static void one_enter_reveals_no_lessons_answer(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct flow *flow = flow_of(&lab->model);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
@@ -25,9 +24,8 @@ static void one_enter_reveals_no_lessons_answer(void **state)
     close_lab(lab);
 }
 
-static void a_phone_can_skip_a_choice(void **state)
+static void a_phone_can_skip_a_choice(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, 50);
     open_lesson_at_guess(lab, lesson_numbered(lab, 2));
     page_click_on(lab, "Skip");
@@ -37,9 +35,8 @@ static void a_phone_can_skip_a_choice(void **state)
     close_lab(lab);
 }
 
-static void the_snapshot_lesson_shows_older_data_and_bytes_written(void **state)
+static void the_snapshot_lesson_shows_older_data_and_bytes_written(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
     reach(lab, 2, 0, AT_GUESS);
     assert_shows(lab, "기존 데이터 200 MB");
@@ -55,9 +52,8 @@ static void the_snapshot_lesson_shows_older_data_and_bytes_written(void **state)
     close_lab(lab);
 }
 
-static void the_pool_lesson_solves_open_in_view_before_it_moves_on(void **state)
+static void the_pool_lesson_solves_open_in_view_before_it_moves_on(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = page_open(language, 80, 24);
         reach(lab, 16, 1, AT_WHY);

@@ -15,9 +15,8 @@ static int64_t final_answer(struct lab *lab, uint32_t question)
     return number;
 }
 
-static void a_cold_cache_refills(void **state)
+static void a_cold_cache_refills(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, CACHE_LESSON);
     assert_shows(lab, "? waiting");
     guess(lab, "3");
@@ -37,9 +36,8 @@ static void a_cold_cache_refills(void **state)
     close_lab(lab);
 }
 
-static void a_hot_key_expires(void **state)
+static void a_hot_key_expires(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, CACHE_LESSON);
     skip_to_question(lab, 2);
     guess(lab, "1");
@@ -58,9 +56,8 @@ static void a_hot_key_expires(void **state)
     close_lab(lab);
 }
 
-static void the_pool_shows_its_use_and_its_peak(void **state)
+static void the_pool_shows_its_use_and_its_peak(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, POOL_LESSON);
     assert_shows(lab, "? of 10 in use");
     assert_hides(lab, "peak");
@@ -75,9 +72,8 @@ static void the_pool_shows_its_use_and_its_peak(void **state)
     close_lab(lab);
 }
 
-static void alter_table_blocks_the_pool(void **state)
+static void alter_table_blocks_the_pool(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, POOL_LESSON);
     skip_to_question(lab, 2);
     assert_hides(lab, "LOCKED");
@@ -100,9 +96,8 @@ static void alter_table_blocks_the_pool(void **state)
     close_lab(lab);
 }
 
-static void a_power_cut_wipes_the_page_cache(void **state)
+static void a_power_cut_wipes_the_page_cache(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, COMMIT);
     assert_hides(lab, "at risk");
     assert_hides(lab, " safe");
@@ -140,9 +135,8 @@ static void a_power_cut_wipes_the_page_cache(void **state)
     close_lab(lab);
 }
 
-static void the_replica_falls_behind(void **state)
+static void the_replica_falls_behind(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, COMMIT);
     skip_to_question(lab, 1);
     assert_hides(lab, "not replicated");

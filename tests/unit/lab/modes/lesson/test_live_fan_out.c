@@ -28,9 +28,8 @@ static const char feed_world[] =
     "add worker w2 on app-1 from=mq route=job work=0s prefetch=" prefetch "\n"                     \
     "at 2s rush z 1 within 1ms\n"
 
-static void push_fans_out_the_writes(void **state)
+static void push_fans_out_the_writes(void **)
 {
-    (void)state;
     open_run("fan-out", feed_world, "");
     run_until(3300);
     draw_picture_at_all_sizes();
@@ -46,9 +45,8 @@ static void push_fans_out_the_writes(void **state)
     assert_text_count(17 + 1, "▼");
 }
 
-static void a_switch_to_pull_moves_the_fan_out_to_the_reads(void **state)
+static void a_switch_to_pull_moves_the_fan_out_to_the_reads(void **)
 {
-    (void)state;
     open_run(
         "fan-out", feed_world,
         "at 2s route two \"set redis b:key = id\"\n"
@@ -62,9 +60,8 @@ static void a_switch_to_pull_moves_the_fan_out_to_the_reads(void **state)
     assert_text_count(2, "▶");
 }
 
-static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
+static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **)
 {
-    (void)state;
     open_run("fan-out", feed_world, QUEUE("25"));
     shown.in_lesson = true;
     run_until(8000);
@@ -82,9 +79,8 @@ static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
     expect_text("1 OF 2 BUSY");
 }
 
-static void posts_in_the_broker_do_not_count_for_each_consumer(void **state)
+static void posts_in_the_broker_do_not_count_for_each_consumer(void **)
 {
-    (void)state;
     open_run("fan-out", feed_world, QUEUE("1") "at 3s rush z 1 within 1ms");
     shown.in_lesson = true;
     run_until(8000);
@@ -95,9 +91,8 @@ static void posts_in_the_broker_do_not_count_for_each_consumer(void **state)
     expect_text("2 OF 2 BUSY");
 }
 
-static void a_short_picture_keeps_the_busy_consumer(void **state)
+static void a_short_picture_keeps_the_busy_consumer(void **)
 {
-    (void)state;
     open_run("fan-out", feed_world,
              QUEUE("25") "add worker w3 on app-1 from=mq route=job work=0s\n"
                          "add worker w4 on app-1 from=mq route=job work=0s\n"
@@ -111,9 +106,8 @@ static void a_short_picture_keeps_the_busy_consumer(void **state)
     }
 }
 
-static void the_guess_hides_the_buffers_and_the_result_counts_them(void **state)
+static void the_guess_hides_the_buffers_and_the_result_counts_them(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, NEWS_FEED_LESSON);
     reach(lab, NEWS_FEED_LESSON, CELEBRITY_QUESTION, AT_GUESS);
     assert_shows(lab, "consumers");

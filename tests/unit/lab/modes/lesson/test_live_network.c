@@ -20,9 +20,8 @@ static void check_port_exhaustion(struct lab *lab)
     assert_draws_metric(lab, "visitor.failed", "failed");
 }
 
-static void the_tcp_handshake_pictures_match_the_run(void **state)
+static void the_tcp_handshake_pictures_match_the_run(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 7);
     assert_draws(lab, "response after ? ms");
     assert_omits(lab, "SYN");
@@ -64,9 +63,8 @@ static void check_concurrent_requests_each_connect(struct lab *lab)
     assert_int_equal(times_drawn(lab, "↑ 201 ms"), 1);
 }
 
-static void the_keep_alive_pictures_match_the_run(void **state)
+static void the_keep_alive_pictures_match_the_run(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
     skip_to_question(lab, 1);
     check_concurrent_requests_each_connect(lab);
@@ -75,9 +73,8 @@ static void the_keep_alive_pictures_match_the_run(void **state)
     close_lab(lab);
 }
 
-static void a_lost_fin_is_drawn_after_the_response(void **state)
+static void a_lost_fin_is_drawn_after_the_response(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 7);
     skip_to_result(lab);
     next_question(lab);
@@ -89,9 +86,8 @@ static void a_lost_fin_is_drawn_after_the_response(void **state)
     close_lab(lab);
 }
 
-static void the_side_that_closed_first_keeps_its_socket(void **state)
+static void the_side_that_closed_first_keeps_its_socket(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "07-handshake",
                                              .view = "time-wait",
                                              .script =
@@ -117,9 +113,8 @@ static void the_side_that_closed_first_keeps_its_socket(void **state)
     close_lab(lab);
 }
 
-static void a_response_takes_two_round_trips(void **state)
+static void a_response_takes_two_round_trips(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "07-handshake",
                                              .view = "ladder",
                                              .script = "at 1s set visitor rate=1/s\n"

@@ -25,9 +25,8 @@ static enum style find_style(struct frame_context *frame, const char *text)
     return (enum style)style;
 }
 
-static void cases_with_one_transport_have_their_own_names(void **state)
+static void cases_with_one_transport_have_their_own_names(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     assert_draws(lab, "At night");
     assert_omits(lab, "Polling");
@@ -42,9 +41,8 @@ static void cases_with_one_transport_have_their_own_names(void **state)
     close_lab(lab);
 }
 
-static void only_the_client_that_stopped_reconnecting_is_red(void **state)
+static void only_the_client_that_stopped_reconnecting_is_red(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     skip_to_question(lab, 2);
     watch_until(lab, 3500);
@@ -56,9 +54,8 @@ static void only_the_client_that_stopped_reconnecting_is_red(void **state)
     close_lab(lab);
 }
 
-static void only_a_websocket_has_an_upgrade(void **state)
+static void only_a_websocket_has_an_upgrade(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     skip_to_question(lab, 2);
     watch_until(lab, 3500);
@@ -69,9 +66,8 @@ static void only_a_websocket_has_an_upgrade(void **state)
     close_lab(lab);
 }
 
-static void a_crashed_server_is_not_blamed_on_redis(void **state)
+static void a_crashed_server_is_not_blamed_on_redis(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, SECOND_SERVER);
     skip_to_question(lab, 1);
     skip_to_result(lab);
@@ -83,9 +79,8 @@ static void a_crashed_server_is_not_blamed_on_redis(void **state)
     close_lab(lab);
 }
 
-static void a_server_with_most_users_is_amber(void **state)
+static void a_server_with_most_users_is_amber(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, SECOND_SERVER);
     skip_to_question(lab, 2);
     watch_until(lab, 10000);
@@ -95,9 +90,8 @@ static void a_server_with_most_users_is_amber(void **state)
     close_lab(lab);
 }
 
-static int release_canvas(void **state)
+static int release_canvas(void **)
 {
-    (void)state;
     canvas_release(&canvas);
     return 0;
 }

@@ -11,9 +11,8 @@
 
 enum { QUEUE = 13, ALARM, CACHE, POOL, COMMIT, STORM_LESSON };
 
-static void orders_are_in_memory_or_on_disk(void **state)
+static void orders_are_in_memory_or_on_disk(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "13-queue",
                                              .view = "orders",
                                              .script = "set mail work=4ms\n"
@@ -50,9 +49,8 @@ static void orders_are_in_memory_or_on_disk(void **state)
     close_lab(lab);
 }
 
-static void emails_are_sent_again(void **state)
+static void emails_are_sent_again(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "13-queue",
                                              .view = "mails",
                                              .script = "stop mail\n"
@@ -85,9 +83,8 @@ static void emails_are_sent_again(void **state)
     close_lab(lab);
 }
 
-static void kafka_reassigns_partitions_late(void **state)
+static void kafka_reassigns_partitions_late(void **)
 {
-    (void)state;
     static const struct scenario scenario = {
         .lesson = "13-queue",
         .view = "readers",
@@ -127,9 +124,8 @@ static void kafka_reassigns_partitions_late(void **state)
     close_lab(lab);
 }
 
-static void four_delays_add_up(void **state)
+static void four_delays_add_up(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "14-alarm",
                                              .view = "waits",
                                              .fault = "power-cut shop-1",
@@ -152,9 +148,8 @@ static void four_delays_add_up(void **state)
     close_lab(lab);
 }
 
-static void an_alert_resolves_while_redis_is_down(void **state)
+static void an_alert_resolves_while_redis_is_down(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, ALARM);
     skip_to_question(lab, 2);
     run_to(lab, 100000);
@@ -191,12 +186,11 @@ static bool falls_back_to_map(struct frame_context *frame, const struct picture 
     return same;
 }
 
-#define LESSON_BIT(lesson) (1u << ((lesson)-QUEUE))
+#define LESSON_BIT(lesson) (1u << ((lesson) - QUEUE))
 
 /* A lesson file may name any picture, whatever its system has. */
-static void a_picture_without_its_components_draws_the_map(void **state)
+static void a_picture_without_its_components_draws_the_map(void **)
 {
-    (void)state;
     enum {
         LESSONS_WITH_SERVER =
             LESSON_BIT(ALARM) | LESSON_BIT(CACHE) | LESSON_BIT(POOL) | LESSON_BIT(STORM_LESSON),
@@ -235,9 +229,8 @@ static void a_picture_without_its_components_draws_the_map(void **state)
     }
 }
 
-static void a_crash_before_the_ack_repeats_one_email(void **state)
+static void a_crash_before_the_ack_repeats_one_email(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, QUEUE);
     run_to(lab, 2000);
     assert_shows(lab, "sending");

@@ -64,9 +64,8 @@ static void check_queue_grows(struct lab *lab)
     assert_in_range(large_number(lab), 850, 1100);
 }
 
-static void the_connection_limit_pictures_match_the_run(void **state)
+static void the_connection_limit_pictures_match_the_run(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 9);
     skip_to_question(lab, 1);
     check_tomcat_stops_accepting(lab);
@@ -83,9 +82,8 @@ static const struct scenario polling = {.lesson = "10-taxi",
                                         .answer = "riders.delay_mean",
                                         .unit = "ms"};
 
-static void a_single_phone_agrees_with_the_metrics(void **state)
+static void a_single_phone_agrees_with_the_metrics(void **)
 {
-    (void)state;
     static const char *const modes[] = {"set riders interval=4s", "set riders mode=longpoll",
                                         "set riders mode=ws retry=unlimited"};
     for (size_t i = 0; i < sizeof modes / sizeof *modes; i++) {
@@ -106,9 +104,8 @@ static void a_single_phone_agrees_with_the_metrics(void **state)
     }
 }
 
-static void polling_delays_and_skips_updates_and_costs_traffic(void **state)
+static void polling_delays_and_skips_updates_and_costs_traffic(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open(&polling);
     pass(lab, SECOND_NS);
     assert_int_equal(times_drawn(lab, "TAXI"), 1);
@@ -180,9 +177,8 @@ static void check_deployment_empties_server(struct lab *lab)
     assert_draws(lab, "2,000 users");
 }
 
-static void the_scale_out_pictures_match_the_run(void **state)
+static void the_scale_out_pictures_match_the_run(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 11);
     check_no_delivery_without_redis(lab);
     skip_to_question(lab, 2);
@@ -191,9 +187,8 @@ static void the_scale_out_pictures_match_the_run(void **state)
 }
 
 /* A frozen Redis still has the message, and delivers it when it resumes. */
-static void a_message_that_may_still_arrive_is_not_missed(void **state)
+static void a_message_that_may_still_arrive_is_not_missed(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 11);
     watch_until(lab, 4000);
     apply_command(lab, "pause hub");
@@ -202,9 +197,8 @@ static void a_message_that_may_still_arrive_is_not_missed(void **state)
     close_lab(lab);
 }
 
-static void a_third_server_and_a_larger_room_are_drawn(void **state)
+static void a_third_server_and_a_larger_room_are_drawn(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open(&without_a_broker);
     watch_until(lab, 0);
     apply_command(lab, "machine chat-3");
@@ -251,9 +245,8 @@ static void check_connect_timeout_delay(struct lab *lab)
                      metric(lab, "unplugged:users.latency_max") / (int64_t)MS_NS);
 }
 
-static void health_checks_detect_a_dead_server(void **state)
+static void health_checks_detect_a_dead_server(void **)
 {
-    (void)state;
     struct scenario scenario = {.lesson = "12-spof",
                                 .view = "checks",
                                 .script = "set users connections=100 timeout=5s\n"
@@ -289,9 +282,8 @@ static void draw_as_text(struct lab *lab, const struct picture *picture, char *o
         canvas_row(&lab->canvas, i, out + strlen(out), bytes - strlen(out));
 }
 
-static void a_picture_without_its_components_falls_back_to_the_map(void **state)
+static void a_picture_without_its_components_falls_back_to_the_map(void **)
 {
-    (void)state;
     static char drawn[16384], expected[16384];
     const struct picture *const pictures[] = {&picture_walls,  &picture_taxi,   &picture_phones,
                                               &picture_people, &picture_checks, NULL};
@@ -312,9 +304,8 @@ static void a_picture_without_its_components_falls_back_to_the_map(void **state)
     "add client crowd on users-1 to=chat op=ws connections=1 connect_rate=1000/s send=0/s "        \
     "room=1 timeout=10s\n"
 
-static void only_tomcat_runs_out_of_memory(void **state)
+static void only_tomcat_runs_out_of_memory(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "09-connections",
                                              .view = "walls",
                                              .script = ECHO_SERVER
@@ -340,9 +331,8 @@ static void only_tomcat_runs_out_of_memory(void **state)
     close_lab(lab);
 }
 
-static void event_loops_keep_up_where_threads_run_out(void **state)
+static void event_loops_keep_up_where_threads_run_out(void **)
 {
-    (void)state;
     static const struct scenario scenario = {
         .lesson = "09-connections",
         .view = "walls",
@@ -364,9 +354,8 @@ static void event_loops_keep_up_where_threads_run_out(void **state)
     close_lab(lab);
 }
 
-static void half_of_the_room_receives_nothing_without_a_broker(void **state)
+static void half_of_the_room_receives_nothing_without_a_broker(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open(&without_a_broker);
     pass(lab, SECOND_NS);
     assert_int_equal(times_drawn(lab, "?"), 2);
@@ -383,9 +372,8 @@ static void half_of_the_room_receives_nothing_without_a_broker(void **state)
     close_lab(lab);
 }
 
-static void producers_hold_the_messages_while_kafka_is_down(void **state)
+static void producers_hold_the_messages_while_kafka_is_down(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "11-second-server",
                                              .view = "phones",
                                              .script = "add kafka hub on redis-1 startup=0s\n"

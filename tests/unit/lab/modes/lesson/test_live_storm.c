@@ -17,9 +17,8 @@ static void assert_hidden(struct lab *lab)
     assert_hides(lab, "succeeded");
 }
 
-static void the_storm_outlasts_the_spike(void **state)
+static void the_storm_outlasts_the_spike(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, STORM);
     skip_to_question(lab, 1);
     assert_hidden(lab);
@@ -42,9 +41,8 @@ static void the_storm_outlasts_the_spike(void **state)
     close_lab(lab);
 }
 
-static void a_restart_discards_the_queue(void **state)
+static void a_restart_discards_the_queue(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, STORM);
     skip_to_question(lab, 2);
     assert_hidden(lab);
@@ -58,9 +56,8 @@ static void a_restart_discards_the_queue(void **state)
     close_lab(lab);
 }
 
-static void the_app_shows_its_circuit_breaker(void **state)
+static void the_app_shows_its_circuit_breaker(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, STORM);
     struct error error;
     skip_to_question(lab, 1);

@@ -34,9 +34,8 @@ static void assert_burst_is_counted(struct lab *lab)
     assert_int_equal(binned_count(log, RESULT_REJECTED), metric(lab, "script.failed"));
 }
 
-static void the_guess_hides_the_counts(void **state)
+static void the_guess_hides_the_counts(void **)
 {
-    (void)state;
     struct lab *lab = open_question(BURST_QUESTION);
     run_to(lab, 9000);
     assert_shows(lab, "? passed");
@@ -45,9 +44,8 @@ static void the_guess_hides_the_counts(void **state)
     close_lab(lab);
 }
 
-static void the_counts_follow_the_run_and_a_rewind(void **state)
+static void the_counts_follow_the_run_and_a_rewind(void **)
 {
-    (void)state;
     struct lab *lab = open_question(BURST_QUESTION);
     guess(lab, "100");
     run_to(lab, 10900);
@@ -64,9 +62,8 @@ static void the_counts_follow_the_run_and_a_rewind(void **state)
     close_lab(lab);
 }
 
-static void a_queue_delays_requests_instead_of_rejecting_them(void **state)
+static void a_queue_delays_requests_instead_of_rejecting_them(void **)
 {
-    (void)state;
     struct lab *lab = open_question(BURST_QUESTION);
     struct error error;
     guess(lab, "100");
@@ -93,9 +90,8 @@ static void run_in_explore(const char *world, const char *changes)
     draw_picture_at_all_sizes();
 }
 
-static void explore_counts_each_window(void **state)
+static void explore_counts_each_window(void **)
 {
-    (void)state;
     run_in_explore(LIMITER("10s", "100"), "");
     assert_text_count(2, "100 passed");
     assert_text_count(1, "key expires");
@@ -105,9 +101,8 @@ static void explore_counts_each_window(void **state)
     expect_number("%s rejected", log->windows[1][RESULT_REJECTED]);
 }
 
-static void the_request_that_opens_a_window_is_not_counted(void **state)
+static void the_request_that_opens_a_window_is_not_counted(void **)
 {
-    (void)state;
     run_in_explore(LIMITER("10s", "100"),
                    "set user rate=0/s\nat 1s set user rate=20/s\n"
                    "add client first on laptop to=api route=search count=1 arrival=constant\n");
@@ -116,9 +111,8 @@ static void the_request_that_opens_a_window_is_not_counted(void **state)
     assert_int_equal(read_metric("user.acked"), 199);
 }
 
-static void narrow_windows_have_one_total_and_no_lines(void **state)
+static void narrow_windows_have_one_total_and_no_lines(void **)
 {
-    (void)state;
     run_in_explore(LIMITER("2s", "20"), "");
     assert_int_equal(shown.frame.requests->expiry_count, 9);
     assert_text_count(1, "20 passed");
@@ -127,17 +121,15 @@ static void narrow_windows_have_one_total_and_no_lines(void **state)
     assert_text_count(0, "│");
 }
 
-static void requests_that_the_client_drops_are_not_rejected(void **state)
+static void requests_that_the_client_drops_are_not_rejected(void **)
 {
-    (void)state;
     run_in_explore(LIMITER("10s", "100"), "set user rate_limit=5/s");
     expect_number("%s not sent", read_metric("user.failed"));
     expect_number("%s passed", read_metric("user.acked"));
 }
 
-static void each_variant_has_its_own_log(void **state)
+static void each_variant_has_its_own_log(void **)
 {
-    (void)state;
     struct lab *lab = open_question(BURST_QUESTION);
     struct error error;
     guess(lab, "100");

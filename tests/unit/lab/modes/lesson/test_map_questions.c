@@ -5,9 +5,8 @@
 
 #include "lab/app/commands/singles.h"
 
-static void the_preview_picks_joins_and_corrects_lines(void **state)
+static void the_preview_picks_joins_and_corrects_lines(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "12-spof");
     paste(lab, "A: lb\nA: cache\nB: 2\nB: 3\nC: not lb");
     assert_shows(lab, "which answer is it?");
@@ -39,10 +38,9 @@ static void run_until_task_starts(struct lab *lab)
         assert_true(drive_work(&lab->model) || task_is_on(&lab->model));
 }
 
-static void a_lesson_searches_again_after_esc(void **state)
+static void a_lesson_searches_again_after_esc(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     lab->model.slices = true;
     assert_true(open_url(lab, "#spof"));
     flow_of(&lab->model)->locked[0] = true;
@@ -62,9 +60,8 @@ static void a_lesson_searches_again_after_esc(void **state)
     close_lab(lab);
 }
 
-static void components_are_chosen_by_number(void **state)
+static void components_are_chosen_by_number(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "12-spof");
     guess_of_three(lab, "14", "1212", "41");
     assert_int_equal(flow_of(&lab->model)->first[flow_of(&lab->model)->question][0].number, 9);
@@ -72,9 +69,8 @@ static void components_are_chosen_by_number(void **state)
     close_lab(lab);
 }
 
-static void components_are_named_in_plain_korean(void **state)
+static void components_are_named_in_plain_korean(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "12-spof");
     paste(lab, "A: lb랑 cache요\nB: 1번\nB: 4번도요\nC: 1번");
     assert_fits_everywhere(lab);

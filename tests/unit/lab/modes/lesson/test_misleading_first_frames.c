@@ -5,9 +5,8 @@
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/menu_fixture.h"
 
-static void a_hidden_rate_is_not_shown_as_zero(void **state)
+static void a_hidden_rate_is_not_shown_as_zero(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     reach(lab, 18, 1, AT_GUESS);
@@ -29,9 +28,8 @@ static void assert_cases_are_named(struct lab *lab, bool are_named)
     }
 }
 
-static void the_cases_are_named_only_after_the_guess(void **state)
+static void the_cases_are_named_only_after_the_guess(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 15);
     skip_to_question(lab, 2);
     assert_cases_are_named(lab, false);
@@ -41,9 +39,8 @@ static void the_cases_are_named_only_after_the_guess(void **state)
 }
 
 /* The rush has lasted for less than a second, so the pool's average is far below what is drawn. */
-static void a_paused_capacity_agrees_with_the_picture(void **state)
+static void a_paused_capacity_agrees_with_the_picture(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     reach(lab, 19, 2, AT_RESULT);
@@ -54,9 +51,8 @@ static void a_paused_capacity_agrees_with_the_picture(void **state)
     close_lab(lab);
 }
 
-static void a_balancer_is_added_without_a_fault(void **state)
+static void a_balancer_is_added_without_a_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "s0");
     menu_run(lab, "a", "Web server");

@@ -63,9 +63,8 @@ static int64_t writes_lost_by_fault(struct lab *lab, uint32_t variant, const cha
 #define IN_FLIGHT_ACKS 3 /* OKs still in flight, which arrive after the fault. */
 #define BACK           "run until orders.unreachable == 0 max 1min"
 
-static void the_orders_at_risk_equal_the_orders_lost_by_the_fault(void **state)
+static void the_orders_at_risk_equal_the_orders_lost_by_the_fault(void **)
 {
-    (void)state;
     static const char *const power_cut[] = {"power-cut redis-1", "power-on redis-1", BACK, NULL};
     for (uint32_t lesson = 1; lesson <= 3; lesson++) {
         struct lab *lab = open_at_watch(lesson, lesson == 1 ? 0 : 1);
@@ -81,9 +80,8 @@ static void the_orders_at_risk_equal_the_orders_lost_by_the_fault(void **state)
 }
 
 /* The losses stay on the screen from the fault on, although only a restarted Redis reports them. */
-static void the_count_is_never_zero_while_redis_loads(void **state)
+static void the_count_is_never_zero_while_redis_loads(void **)
 {
-    (void)state;
     struct lab *lab = open_at_watch(3, 1);
     for (uint64_t ms = 30600; !flow_of(&lab->model)->ended; ms += ms < 33400 ? 700 : 20) {
         run_to(lab, ms);
@@ -94,9 +92,8 @@ static void the_count_is_never_zero_while_redis_loads(void **state)
 
 /* Pauses and jumps must not produce a sample that is longer than the others. The load is
  * 1,000/s. */
-static void a_pause_causes_no_spike(void **state)
+static void a_pause_causes_no_spike(void **)
 {
-    (void)state;
     struct lab *lab = open_at_watch(3, 1);
     for (int i = 0; now_ns(lab) < 29 * SECOND_NS; i++) {
         pause_mid_frame(lab);
@@ -121,9 +118,8 @@ static void a_pause_causes_no_spike(void **state)
 }
 
 /* Each write waits for an fsync that takes longer than the app's timeout. */
-static void an_outage_is_not_shown_as_healthy(void **state)
+static void an_outage_is_not_shown_as_healthy(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/lessons/03-log/world.lab"));
     assert_true(model_command(&lab->model, "set redis-1 fsync=1600ms"));
@@ -145,9 +141,8 @@ static void an_outage_is_not_shown_as_healthy(void **state)
 }
 
 /* Each OK waits for its fsync, so the power cut loses only unacknowledged writes. */
-static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
+static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **)
 {
-    (void)state;
     static const char script[] =
         "machine redis-1\nmachine app-1\nadd store cache on redis-1 "
         "appendonly=yes appendfsync=%s\nadd client orders on app-1 to=cache "
@@ -169,9 +164,8 @@ static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
 }
 
 /* With three variants, the goal reports the worst one. */
-static void a_goal_reports_the_worst_variant(void **state)
+static void a_goal_reports_the_worst_variant(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     static const char script[] = "machine a\nmachine b\nadd store s on a\n"
                                  "add client c on b to=s rate=100/s arrival=constant\n"
@@ -205,9 +199,8 @@ static enum style track_style(struct lab *lab, int32_t ms)
     return STYLE_LINE;
 }
 
-static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **state)
+static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 16);
     reach(lab, 16, 2, AT_MID_RUN);
     assert_int_equal(track_style(lab, 50000), STYLE_LINE);
@@ -222,9 +215,8 @@ static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **stat
     close_lab(lab);
 }
 
-static void the_status_bar_names_each_of_three_cases(void **state)
+static void the_status_bar_names_each_of_three_cases(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "08-keep-alive",
                                              .view = "waterfall",
                                              .script = "set web http=3 tls=1.3\n"
@@ -252,9 +244,8 @@ static void the_status_bar_names_each_of_three_cases(void **state)
     close_lab(lab);
 }
 
-static void why_marks_the_data_loss_window_of_each_case(void **state)
+static void why_marks_the_data_loss_window_of_each_case(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
     flow_next(&lab->model);
@@ -267,9 +258,8 @@ static void why_marks_the_data_loss_window_of_each_case(void **state)
     close_lab(lab);
 }
 
-static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **state)
+static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "05-referees",
                                              .view = "sentinels",
                                              .fault = "power-cut redis-1",
@@ -283,9 +273,8 @@ static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **sta
     close_lab(lab);
 }
 
-static void the_timeline_is_not_red_for_a_fault_that_users_do_not_notice(void **state)
+static void the_timeline_is_not_red_for_a_fault_that_users_do_not_notice(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "12-spof",
                                              .view = "checks",
                                              .script = "at 10s kill chat-1\n"

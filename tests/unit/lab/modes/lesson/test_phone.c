@@ -46,16 +46,14 @@ static void finish_by_taps(uint32_t number)
     close_lab(lab);
 }
 
-static void lessons_are_finished_without_typing(void **state)
+static void lessons_are_finished_without_typing(void **)
 {
-    (void)state;
     finish_by_taps(1);
     finish_by_taps(19);
 }
 
-static void paging_through_home_shows_every_lesson(void **state)
+static void paging_through_home_shows_every_lesson(void **)
 {
-    (void)state;
     for (int i = 0; i < 2 * 12; i++) {
         struct lab *lab =
             page_open((enum language)(i % LANGUAGES), PHONE_COLUMNS, PHONE_ROWS + i / 2);

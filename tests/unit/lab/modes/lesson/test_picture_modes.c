@@ -41,9 +41,8 @@ static const char *variant_of(const struct frame_context *frame, unsigned side)
 
 /* --- Callouts --------------------------------------------------------------------------------- */
 
-static void callouts_appear_under_their_regions(void **state)
+static void callouts_appear_under_their_regions(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
     struct frame_context *frame = current_frame(lab);
@@ -74,9 +73,8 @@ static void callouts_appear_under_their_regions(void **state)
     close_lab(lab);
 }
 
-static void two_cases_are_drawn_only_if_both_are_named(void **state)
+static void two_cases_are_drawn_only_if_both_are_named(void **)
 {
-    (void)state;
     struct lab *lab = open_at_moment(CACHE, 2, AT_RESULT);
     struct frame_context *frame = current_frame(lab);
     const struct picture_callout callouts[] = {{variant_of(frame, 1), "pool", "Second."},
@@ -90,9 +88,8 @@ static void two_cases_are_drawn_only_if_both_are_named(void **state)
     close_lab(lab);
 }
 
-static void a_missing_region_is_reported_and_keeps_its_sentence(void **state)
+static void a_missing_region_is_reported_and_keeps_its_sentence(void **)
 {
-    (void)state;
     struct lab *lab = open_at_moment(PLUG, 0, AT_RESULT);
     const struct picture_callout callout = {NULL, "page-cache", "Not in this picture."};
     assert_false(
@@ -123,9 +120,8 @@ static void draw_comparison(struct lab *lab, unsigned baseline_side, const struc
     assert_false(has_flaw());
 }
 
-static void a_power_cut_empties_both_layers_at_once(void **state)
+static void a_power_cut_empties_both_layers_at_once(void **)
 {
-    (void)state;
     struct lab *lab = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
     run_to(lab, 30500);
     picture_draw_compared(current_frame(lab), NULL, &canvas, canvas_open(&large));
@@ -134,9 +130,8 @@ static void a_power_cut_empties_both_layers_at_once(void **state)
     close_lab(lab);
 }
 
-static void red_amounts_are_compared(void **state)
+static void red_amounts_are_compared(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
     draw_comparison(lab, 0, &large);
@@ -174,9 +169,8 @@ static struct lab *open_busy_tomcat(enum lesson_moment moment)
     return lab;
 }
 
-static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
+static void a_worse_amount_is_red_and_dots_keep_their_scale(void **)
 {
-    (void)state;
     static struct frame_context baseline;
     struct lab *early = open_busy_tomcat(AT_MID_RUN), *late = open_busy_tomcat(AT_RESULT);
     char change[64];
@@ -196,9 +190,8 @@ static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
     close_lab(late);
 }
 
-static void an_option_is_drawn_on_the_picture_of_no_change(void **state)
+static void an_option_is_drawn_on_the_picture_of_no_change(void **)
 {
-    (void)state;
     static struct frame_context baseline;
     struct lab *without_aof = open_at_moment(PLUG, 0, AT_RESULT),
                *with_aof = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
@@ -212,9 +205,8 @@ static void an_option_is_drawn_on_the_picture_of_no_change(void **state)
 
 /* --- Guess ------------------------------------------------------------------------------------ */
 
-static void cases_that_look_alike_are_drawn_once(void **state)
+static void cases_that_look_alike_are_drawn_once(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_GUESS);
     struct frame_context *frame = current_frame(lab);
@@ -229,9 +221,8 @@ static void cases_that_look_alike_are_drawn_once(void **state)
     close_lab(lab);
 }
 
-static void a_master_that_restarted_empty_shows_a_full_resync(void **state)
+static void a_master_that_restarted_empty_shows_a_full_resync(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 4);
     guess_wrong(lab);
     pass_all(lab);

@@ -114,9 +114,8 @@ static bool is_within_budget(struct lab *lab)
     return words <= max_words;
 }
 
-static void every_question_is_fully_visible_with_its_facts(void **state)
+static void every_question_is_fully_visible_with_its_facts(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
     unsigned too_long = 0;
@@ -140,9 +139,8 @@ static void every_question_is_fully_visible_with_its_facts(void **state)
 }
 
 /* With 6 sentences the picture shrinks, and with 40 the text scrolls. */
-static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
+static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **)
 {
-    (void)state;
     static const char *const anchors[] = {"Are those orders", "About 5,000 orders"};
     for (size_t k = 0; k < 8; k++) {
         struct folder folder = folder_open();
@@ -170,9 +168,8 @@ static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
     }
 }
 
-static void an_act_may_have_a_picture_of_its_own(void **state)
+static void an_act_may_have_a_picture_of_its_own(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 7);
     assert_string_equal(flow_view(&lab->model), "ladder");
     skip_to_question(lab, 2);

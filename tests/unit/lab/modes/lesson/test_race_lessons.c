@@ -19,10 +19,9 @@ static struct lab *open_first_result(uint32_t number, enum language language)
     return lab;
 }
 
-static void only_the_why_step_shows_the_cause_and_both_steps_show_sql(void **state)
+static void only_the_why_step_shows_the_cause_and_both_steps_show_sql(void **)
 {
     struct lab *lab = open_first_result(19, LANGUAGE_EN);
-    (void)state;
     assert_shows(lab, "UPDATE coupons SET stock = n - 1");
     assert_hides(lab, "Each JVM has its own lock");
     assert_hides(lab, "p99"); /* The status bar would describe only the last second. */
@@ -32,10 +31,9 @@ static void only_the_why_step_shows_the_cause_and_both_steps_show_sql(void **sta
     close_lab(lab);
 }
 
-static void why_shows_the_lines_that_its_callout_describes(void **state)
+static void why_shows_the_lines_that_its_callout_describes(void **)
 {
     struct lab *lab = open_first_result(22, LANGUAGE_KO);
-    (void)state;
     assert_row(lab, "✓ 정답", "정답입니다: 거의 보이지 않음");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "COMMIT");
@@ -43,10 +41,9 @@ static void why_shows_the_lines_that_its_callout_describes(void **state)
     close_lab(lab);
 }
 
-static void fix_shows_the_commit_and_enter_leads_through_the_best_fix_to_the_table(void **state)
+static void fix_shows_the_commit_and_enter_leads_through_the_best_fix_to_the_table(void **)
 {
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
-    (void)state;
     skip_to_fix(lab, lesson_numbered(lab, 19));
     assert_shows(lab, "unlock coupon");
     assert_shows(lab, "commit");

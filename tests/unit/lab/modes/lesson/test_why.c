@@ -4,9 +4,8 @@
 #include "tests/unit/fixtures/why_checks.h"
 
 /* Tests the pages of the Why step, and runs with the user's own values. */
-static void without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages(void **state)
+static void without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages(void **)
 {
-    (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     next_why(lab, "1600");
     assert_shows(lab, "Power cut ──");
@@ -35,9 +34,8 @@ static int cells_with(struct lab *lab, const char *glyph, enum style style)
     return count;
 }
 
-static void a_chart_with_a_limit_is_on_a_large_first_page(void **state)
+static void a_chart_with_a_limit_is_on_a_large_first_page(void **)
 {
-    (void)state;
     struct folder folder = folder_open_skeleton();
     struct lab *lab = lab_in_lesson(1);
     next_why(lab, "7");
@@ -59,9 +57,8 @@ static void a_chart_with_a_limit_is_on_a_large_first_page(void **state)
     folder_close(&folder);
 }
 
-static void watch_scales_its_chart_only_by_what_has_happened(void **state)
+static void watch_scales_its_chart_only_by_what_has_happened(void **)
 {
-    (void)state;
     struct folder folder = folder_open_skeleton();
     struct lab *lab = lab_in_lesson(1);
     set_size(lab, 120, 40);
@@ -84,9 +81,8 @@ static void watch_scales_its_chart_only_by_what_has_happened(void **state)
     folder_close(&folder);
 }
 
-static void watch_and_why_each_use_their_own_chart_line(void **state)
+static void watch_and_why_each_use_their_own_chart_line(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(1);
     set_size(lab, 120, 40);
     next_why(lab, "7");
@@ -97,9 +93,8 @@ static void watch_and_why_each_use_their_own_chart_line(void **state)
     close_lab(lab);
 }
 
-static void a_collision_has_its_minor_steps_and_times_in_the_detail(void **state)
+static void a_collision_has_its_minor_steps_and_times_in_the_detail(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(19);
     next_why(lab, "7");
     assert_shows(lab, "request A");
@@ -118,9 +113,8 @@ static void a_collision_has_its_minor_steps_and_times_in_the_detail(void **state
     close_lab(lab);
 }
 
-static void a_preview_skips_the_setup_in_every_loop(void **state)
+static void a_preview_skips_the_setup_in_every_loop(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(9);
     next_why(lab, "7");
     next_why(lab, "7");
@@ -133,9 +127,8 @@ static void a_preview_skips_the_setup_in_every_loop(void **state)
     close_lab(lab);
 }
 
-static void a_caption_shows_the_same_count_as_the_picture(void **state)
+static void a_caption_shows_the_same_count_as_the_picture(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(19);
     char caption[PROSE_BYTES];
     next_why(lab, "7");
@@ -147,9 +140,8 @@ static void a_caption_shows_the_same_count_as_the_picture(void **state)
     close_lab(lab);
 }
 
-static void a_rate_that_only_stops_the_load_is_not_offered(void **state)
+static void a_rate_that_only_stops_the_load_is_not_offered(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(23);
     next_why(lab, "7");
     next_why(lab, "7");
@@ -158,9 +150,8 @@ static void a_rate_that_only_stops_the_load_is_not_offered(void **state)
     close_lab(lab);
 }
 
-static void custom_values_appear_beside_the_lesson(void **state)
+static void custom_values_appear_beside_the_lesson(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(3);
     const struct values *values = values_of(&lab->model);
     next_why(lab, "1000");
@@ -189,9 +180,8 @@ static void custom_values_appear_beside_the_lesson(void **state)
     close_lab(lab);
 }
 
-static void custom_values_appear_beside_a_numeric_guess(void **state)
+static void custom_values_appear_beside_a_numeric_guess(void **)
 {
-    (void)state;
     struct lab *lab = lab_in_lesson(1);
     next_why(lab, "1000");
     next_why(lab, "1000");

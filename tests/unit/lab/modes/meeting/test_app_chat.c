@@ -25,9 +25,8 @@ static void assert_fields(struct lab *lab, const char *a, const char *b, const c
     assert_string_equal(rounds_guess(&lab->model, 2)->field.text, c);
 }
 
-static void each_chat_format_yields_choices(void **state)
+static void each_chat_format_yields_choices(void **)
 {
-    (void)state;
     struct lab *lab = open_meeting_at_guess("09-connections");
     for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
         paste_three(lab, format, "ㅠ", "1번", "I think c");
@@ -52,9 +51,8 @@ static void each_chat_format_yields_choices(void **state)
     close_lab(lab);
 }
 
-static void each_chat_format_yields_guesses_and_takeaways(void **state)
+static void each_chat_format_yields_guesses_and_takeaways(void **)
 {
-    (void)state;
     struct lab *lab = open_meeting_at_guess("01-plug");
     for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
         paste_three(lab, format, "4만2천", "한 3만?", "about 20k I think");
@@ -101,9 +99,8 @@ static void click_on(struct lab *lab, const char *label)
     }
 }
 
-static void a_click_on_the_button_uses_the_guesses(void **state)
+static void a_click_on_the_button_uses_the_guesses(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     paste(lab, "C: 30\nA: 10\nB: 20");
     click_on(lab, "CHAT LINE");
@@ -124,9 +121,8 @@ static void assert_paste_triggers_no_key(struct lab *lab)
     assert_true(!lab->model.quit && !drive_moving(&lab->model.drive) && now_ns(lab) == before_ns);
 }
 
-static void a_chat_pasted_outside_a_field_triggers_no_key(void **state)
+static void a_chat_pasted_outside_a_field_triggers_no_key(void **)
 {
-    (void)state;
     struct lab *lab = open_meeting_at_guess(SHORT_TOPIC);
     paste_three(lab, 0, "5", "5", "5");
     press(lab, KEY_CODE_ENTER);
@@ -147,9 +143,8 @@ static void a_chat_pasted_outside_a_field_triggers_no_key(void **state)
     close_lab(lab);
 }
 
-static void a_name_is_asked_once_and_a_line_used_once(void **state)
+static void a_name_is_asked_once_and_a_line_used_once(void **)
 {
-    (void)state;
     static const char chat[] =
         "[김민수] [오후 3:25] 1\n[김민수] [오후 3:25] 2\033[201~q\n[봇] [오후 3:25] 3\n"
         "[김민수] [오후 3:26] 40k";
@@ -179,9 +174,8 @@ static void a_name_is_asked_once_and_a_line_used_once(void **state)
     close_lab(lab);
 }
 
-static void a_long_chat_scrolls_and_a_huge_one_is_refused(void **state)
+static void a_long_chat_scrolls_and_a_huge_one_is_refused(void **)
 {
-    (void)state;
     static char long_chat[2000], huge_chat[PASTE_BYTES + 2];
     struct text text = TEXT(long_chat);
     struct lab *lab = open_meeting_at_guess("01-plug");
@@ -200,9 +194,8 @@ static void a_long_chat_scrolls_and_a_huge_one_is_refused(void **state)
     close_lab(lab);
 }
 
-static void a_similar_name_can_be_a_different_participant(void **state)
+static void a_similar_name_can_be_a_different_participant(void **)
 {
-    (void)state;
     struct lab *lab = open_meeting_at_guess("01-plug");
     meeting_of(&lab->model)->agenda.names[1][0] = 0;
     paste(lab, "[김민수] [오후 3:25] 7");

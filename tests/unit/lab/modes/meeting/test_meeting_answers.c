@@ -56,10 +56,9 @@ static struct lab *restart_on(struct lab *lab, const struct where *location,
     return lab;
 }
 
-static void two_runs_of_one_lesson_keep_their_own_answers(void **state)
+static void two_runs_of_one_lesson_keep_their_own_answers(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_empty_plan(&location);
     plan_entry(lab, faq_find(home_get_faq(&lab->model), "21-idempotency", "double-charge"), "Mina");
@@ -95,10 +94,9 @@ static void two_runs_of_one_lesson_keep_their_own_answers(void **state)
     place_remove(&location);
 }
 
-static void questions_share_a_run_only_if_they_need_the_same_act(void **state)
+static void questions_share_a_run_only_if_they_need_the_same_act(void **)
 {
     char list[AGENDA_LIST_BYTES] = "";
-    (void)state;
     struct lab *lab = open_empty_plan(NULL);
     plan_answer(lab, "24-n-plus-one", "n-plus-one", "Why does JPA run one extra query per row?");
     plan_answer(lab, "24-n-plus-one", "missing-index", "Why does one query slow down every API?");
@@ -111,9 +109,8 @@ static void questions_share_a_run_only_if_they_need_the_same_act(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_that_nobody_asked_about_gets_its_default_entry(void **state)
+static void a_lesson_that_nobody_asked_about_gets_its_default_entry(void **)
 {
-    (void)state;
     struct lab *lab = open_empty_plan(NULL);
     agenda_list_read(&meeting_of(&lab->model)->plan, SHORT_TOPIC);
     press(lab, KEY_CODE_ENTER);
@@ -146,9 +143,8 @@ static bool is_first_with_table(const struct faq *faq, const struct faq_entry *e
     return entry->table_experiment[0] != 0;
 }
 
-static void every_table_opens_and_the_longest_answers_fit(void **state)
+static void every_table_opens_and_the_longest_answers_fit(void **)
 {
-    (void)state;
     struct lab *lab = open_empty_plan(NULL);
     const struct faq *faq = home_get_faq(&lab->model);
     const struct screen *const expected[] = {&text_answer_screen, &conclusion_screen};
@@ -177,9 +173,8 @@ static void every_table_opens_and_the_longest_answers_fit(void **state)
     close_lab(lab);
 }
 
-static void a_table_without_a_tour_plays_no_story(void **state)
+static void a_table_without_a_tour_plays_no_story(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_empty_plan(&location);
     plan_entry(lab, faq_find(home_get_faq(&lab->model), "persistence", "restart-time"), "Mina");
@@ -193,9 +188,8 @@ static void a_table_without_a_tour_plays_no_story(void **state)
     place_remove(&location);
 }
 
-static void a_full_agenda_fits(void **state)
+static void a_full_agenda_fits(void **)
 {
-    (void)state;
     struct lab *lab = open_empty_plan(NULL);
     struct discussions *discussions = &meeting_of(&lab->model)->plan.discussions;
     for (int i = 0; i < MEETING_LESSONS; i++) {
@@ -207,10 +201,9 @@ static void a_full_agenda_fits(void **state)
     close_lab(lab);
 }
 
-static void the_notes_keep_answers_without_a_guess_or_a_table(void **state)
+static void the_notes_keep_answers_without_a_guess_or_a_table(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_empty_plan(&location);
     paste(lab, "How much latency does the TLS handshake add?\n"

@@ -17,7 +17,7 @@ static struct lab *open_planner(const struct where *location)
     return lab;
 }
 
-static void a_pasted_question_keeps_its_subject(void **state)
+static void a_pasted_question_keeps_its_subject(void **)
 {
     static const char *const questions[] = {"What's better for a chat: Kafka or RabbitMQ?",
                                             "Tomcat's thread pool - how big should it be?",
@@ -28,7 +28,6 @@ static void a_pasted_question_keeps_its_subject(void **state)
                                             "뭐가 더 나은지: 폴링인가요?",
                                             "How big should it be? (Tomcat's pool)",
                                             "면접 질문 중에 캐시 - 언제 비우나요?"};
-    (void)state;
     struct lab *lab = open_planner(NULL);
     const struct chat_entry *entry = paste_preview_of(&lab->model)->entries;
 
@@ -42,10 +41,9 @@ static void a_pasted_question_keeps_its_subject(void **state)
     close_lab(lab);
 }
 
-static void an_answer_without_a_run_leads_to_its_drill(void **state)
+static void an_answer_without_a_run_leads_to_its_drill(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = open_planner(&location);
     plan_answer(lab, "02-save-point", "enable-aof", "May I just edit redis.conf?");
@@ -85,9 +83,8 @@ static void an_answer_without_a_run_leads_to_its_drill(void **state)
     place_remove(&location);
 }
 
-static void an_answer_without_a_run_joins_a_run_only_in_a_full_plan(void **state)
+static void an_answer_without_a_run_joins_a_run_only_in_a_full_plan(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(NULL);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     plan_answer(lab, "03-log", "aof-rewrite", "First?");

@@ -38,9 +38,8 @@ static const struct lesson_record *get_first_lesson_record(struct lab *lab)
     return &meeting_of(&lab->model)->records[0];
 }
 
-static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **state)
+static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_meeting(&location, "01-plug:restart");
     const struct flow *flow = flow_of(&lab->model);
@@ -63,10 +62,9 @@ static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **stat
     place_remove(&location);
 }
 
-static void only_the_explore_after_watch_shows_everything(void **state)
+static void only_the_explore_after_watch_shows_everything(void **)
 {
     static const struct experiment_mask empty_mask;
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
@@ -96,10 +94,9 @@ static void only_the_explore_after_watch_shows_everything(void **state)
     place_remove(&location);
 }
 
-static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void **state)
+static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_meeting(&location, "01-plug");
     finish_tour(lab);
@@ -132,9 +129,8 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     place_remove(&location);
 }
 
-static void a_guest_starts_at_the_question(void **state)
+static void a_guest_starts_at_the_question(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
     assert_true(open_url(lab, "#meeting=01-plug:restart"));

@@ -70,9 +70,8 @@ static void assert_fix_is_recorded(struct lab *lab, const char *digit)
                     label);
 }
 
-static void the_group_tries_two_fixes(void **state)
+static void the_group_tries_two_fixes(void **)
 {
-    (void)state;
     struct lab *lab = begin_live_meeting(NULL, "master-failure");
     guess_and_watch(lab);
     assert_fits_everywhere(lab);
@@ -95,9 +94,8 @@ static void the_group_tries_two_fixes(void **state)
     close_lab(lab);
 }
 
-static void a_decision_is_recorded_like_a_fix(void **state)
+static void a_decision_is_recorded_like_a_fix(void **)
 {
-    (void)state;
     struct lab *lab = begin_live_meeting(NULL, "monitoring");
     guess_and_watch(lab);
     explore_go_to_tour_stop(&lab->model, explore_get_state(&lab->model)->tour->stop_count - 1);
@@ -107,13 +105,12 @@ static void a_decision_is_recorded_like_a_fix(void **state)
     close_lab(lab);
 }
 
-static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **state)
+static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **)
 {
     static const char *const rows[][3] = {
         {"persistence.story", "reads never wait", "one thread runs every command"},
         {"keep-alive.story", "reuse needs a header", "only HTTP/1.0"},
         {"redundancy", "(edge-1) You may have assumed", "requests resumed after about 3 s"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct where place = place_make();
         struct lab *lab = begin_live_meeting(&place, rows[i][0]);
@@ -132,9 +129,8 @@ static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **state)
     }
 }
 
-static void only_a_late_meeting_offers_to_skip_a_side_trip(void **state)
+static void only_a_late_meeting_offers_to_skip_a_side_trip(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = begin_live_meeting(&place, "keep-alive.story");
     paste(lab, "A: a\nB: a\nC: a");
@@ -160,13 +156,12 @@ static void only_a_late_meeting_offers_to_skip_a_side_trip(void **state)
     place_remove(&place);
 }
 
-static void released_links_ask_their_own_guesses(void **state)
+static void released_links_ask_their_own_guesses(void **)
 {
     static const char *const rows[][2] = {
         {"persistence", "aof-loss"}, {"replication", "resume"},
         {"keep-alive", "header"},    {"websocket", "first-limit"},
         {"spof", "spare"},           {"persistence.story", "slow-disk"}};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -177,9 +172,8 @@ static void released_links_ask_their_own_guesses(void **state)
     close_lab(lab);
 }
 
-static void tours_without_a_guess_play_and_resume(void **state)
+static void tours_without_a_guess_play_and_resume(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "g");
@@ -206,9 +200,8 @@ static void tours_without_a_guess_play_and_resume(void **state)
     place_remove(&place);
 }
 
-static void a_phone_guesses_and_the_meeting_survives_a_restart(void **state)
+static void a_phone_guesses_and_the_meeting_survives_a_restart(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct lab *lab = open_lab(LANGUAGE_KO);
     set_size(lab, 40, 36);
@@ -252,10 +245,9 @@ static void a_phone_guesses_and_the_meeting_survives_a_restart(void **state)
     place_remove(&place);
 }
 
-static void a_what_if_returns_and_reaches_the_summary(void **state)
+static void a_what_if_returns_and_reaches_the_summary(void **)
 {
     char heading[LINE_BYTES] = "";
-    (void)state;
     struct lab *lab = begin_live_meeting(NULL, "replication");
     guess_and_watch(lab);
     type(lab, "w");
@@ -300,16 +292,14 @@ static void assert_resumable_after_every_key(const char *id, enum lesson_step fi
     close_lab(lab);
 }
 
-static void every_key_leaves_the_meeting_resumable(void **state)
+static void every_key_leaves_the_meeting_resumable(void **)
 {
-    (void)state;
     assert_resumable_after_every_key("master-failure", STEP_TRY);
     assert_resumable_after_every_key("dirty-read.dirty-read", STEP_WATCH);
 }
 
-static void clicks_enter_guesses(void **state)
+static void clicks_enter_guesses(void **)
 {
-    (void)state;
     struct lab *lab = begin_meeting(NULL, SHORT_TOPIC);
     int64_t guess = 0;
     set_size(lab, 120, 40);
@@ -332,9 +322,8 @@ static void clicks_enter_guesses(void **state)
     close_lab(lab);
 }
 
-static void one_click_assigns_an_unread_guess(void **state)
+static void one_click_assigns_an_unread_guess(void **)
 {
-    (void)state;
     struct lab *lab = begin_live_meeting(NULL, "persistence.story");
     model_set_language(&lab->model, LANGUAGE_KO);
     paste(lab, "A: 둘 다 느려질 듯\nB: 쓰기만요\nC: 1\nC: 문제가 어렵네요");

@@ -59,9 +59,8 @@ static void export_and_import(const struct where *from, const struct where *to, 
     assert_int_equal(place_outage(to, "progress import moved.txt", summary, sizeof summary), 0);
 }
 
-static void the_numbers_return_whenever_the_answer_opens(void **state)
+static void the_numbers_return_whenever_the_answer_opens(void **)
 {
-    (void)state;
     struct where location = place_make(), other = place_make();
     struct lab *lab = type_numbers_into_answer(&location);
     assert_numbers_are_kept(lab, &location);
@@ -81,9 +80,8 @@ static void the_numbers_return_whenever_the_answer_opens(void **state)
     place_remove(&other);
 }
 
-static void an_interrupted_table_is_finished_with_the_last_numbers(void **state)
+static void an_interrupted_table_is_finished_with_the_last_numbers(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = type_numbers_into_answer(&location);
     complete_table(lab);
@@ -99,9 +97,8 @@ static void an_interrupted_table_is_finished_with_the_last_numbers(void **state)
 }
 
 /* Version 0.11.0 stored the answer without its numbers. */
-static void an_answer_without_stored_numbers_is_not_replaced(void **state)
+static void an_answer_without_stored_numbers_is_not_replaced(void **)
 {
-    (void)state;
     struct where location = place_make(), older = place_make();
     struct lab *lab = type_numbers_into_answer(&location);
     complete_table(lab);
@@ -117,9 +114,8 @@ static void an_answer_without_stored_numbers_is_not_replaced(void **state)
     place_remove(&older);
 }
 
-static void a_meeting_without_tours_offers_what_if(void **state)
+static void a_meeting_without_tours_offers_what_if(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = watch_in_default_meeting(&location);
     assert_false(meeting_of(&lab->model)->agenda.has_tours);

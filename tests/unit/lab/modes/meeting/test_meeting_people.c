@@ -11,18 +11,16 @@
 static struct where location;
 static struct lab *lab;
 
-static int open_agenda(void **state)
+static int open_agenda(void **)
 {
-    (void)state;
     location = place_make();
     lab = start_with_progress(&location, LANGUAGE_EN);
     plan_lessons(lab, SHORT_TOPIC);
     return 0;
 }
 
-static int close_all(void **state)
+static int close_all(void **)
 {
-    (void)state;
     kill_lab(lab);
     place_remove(&location);
     return 0;
@@ -75,7 +73,7 @@ static char *write_markdown(void)
     return read_whole(path);
 }
 
-static void shortened_names_differ(void **state)
+static void shortened_names_differ(void **)
 {
     static const char groups[][2][PEOPLE_MAX][SAVED_NAME_BYTES] = {
         {{"Kim Minsu", "Kim Jiyeong", "Alexander", "Alexandra"},
@@ -86,16 +84,14 @@ static void shortened_names_differ(void **state)
          {"Seon..im", "Seon..rk", "Kim", "Hyunwoo"}},
         {{"backend-1-developer", "backend-2-developer", "a", "b"},
          {"backen#1", "backen#2", "a", "b"}}};
-    (void)state;
     for (size_t i = 0; i < sizeof groups / sizeof *groups; i++)
         for (uint32_t k = 0; k < PEOPLE_MAX; k++)
             assert_string_equal(UI_SHORT_NAME(groups[i][0], PEOPLE_MAX, k, SHORT_NAME_COLUMNS),
                                 groups[i][1][k]);
 }
 
-static void full_names_reach_the_summary(void **state)
+static void full_names_reach_the_summary(void **)
 {
-    (void)state;
     start_with("Kim Minsu, Kim Jiyeong, 남궁민수A, 남궁민수B");
     paste(lab, "Kim Jiyeong: 2\nKim Minsu: 1\n남궁민수B: 4\n남궁민수A： ３");
     assert_fits_everywhere(lab);
@@ -123,9 +119,8 @@ static void full_names_reach_the_summary(void **state)
     free(page);
 }
 
-static void the_longest_names_fit_every_screen(void **state)
+static void the_longest_names_fit_every_screen(void **)
 {
-    (void)state;
     type(lab, "e");
     submit_words(lab, "가나다라마바사아자차카타파하거, 가나다라마바사아자차카타파하너, "
                       "Maximilian Alexander von Hohenzollern-Sigmaring");
@@ -143,14 +138,13 @@ static void the_longest_names_fit_every_screen(void **state)
     assert_fits_everywhere(lab);
 }
 
-static void equal_and_overlong_names_are_refused(void **state)
+static void equal_and_overlong_names_are_refused(void **)
 {
     static const char *const rows[][2] = {
         {"다온, 다온", "Two people are called 다온."},
         {"Jun, jun", "Two people are called jun."},
         {"Jun, " LONG_NAME, "47 letters"},
         {"Jun, 가나다라마바사아자차카타파하거너", "15 in Korean"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         type(lab, "e");
         submit_words(lab, rows[i][0]);
@@ -166,9 +160,8 @@ static void equal_and_overlong_names_are_refused(void **state)
     assert_guesses("=;=;=;");
 }
 
-static void a_stored_meeting_with_equal_names_opens_but_is_not_repeated(void **state)
+static void a_stored_meeting_with_equal_names_opens_but_is_not_repeated(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     memcpy(meeting_of(&lab->model)->agenda.names[2], "Jun", sizeof "Jun");
     meeting_finish(&lab->model);
@@ -183,9 +176,8 @@ static void a_stored_meeting_with_equal_names_opens_but_is_not_repeated(void **s
     assert_shows(lab, "Two people are called Jun.");
 }
 
-static void a_fourth_guest_takes_the_free_seat(void **state)
+static void a_fourth_guest_takes_the_free_seat(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     guess_of_three(lab, "1", "2", "3");
     paste_first_guess("Hajun", "4");
@@ -198,9 +190,8 @@ static void a_fourth_guest_takes_the_free_seat(void **state)
     assert_guesses("Minsu=1;Jun=2;Daon=3;Hajun=4;");
 }
 
-static void a_name_is_ignored_for_one_meeting(void **state)
+static void a_name_is_ignored_for_one_meeting(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     for (int restarts = 0; restarts < 3; restarts++) {
         paste(lab, "Yuna: 4");
@@ -219,9 +210,8 @@ static void a_name_is_ignored_for_one_meeting(void **state)
     }
 }
 
-static void a_late_first_guess_is_used(void **state)
+static void a_late_first_guess_is_used(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     guess_of_three(lab, "1", "", "");
     paste_first_guess("Jun", "2");
@@ -232,10 +222,9 @@ static void a_late_first_guess_is_used(void **state)
     assert_guesses("Minsu=1;Jun=2;Daon=;");
 }
 
-static void a_skipped_line_can_be_pasted_again(void **state)
+static void a_skipped_line_can_be_pasted_again(void **)
 {
     static const char corrected[] = "[Minsu] [3:25 PM] 7\n[Minsu] [3:26 PM] 8";
-    (void)state;
     start_with(THREE_NAMES);
     paste(lab, "Minsu: 1\nJun: 2");
     type(lab, " ");
@@ -250,18 +239,16 @@ static void a_skipped_line_can_be_pasted_again(void **state)
     assert_guesses("Minsu=7;Jun=2;Daon=3;");
 }
 
-static void a_named_line_is_not_the_previous_senders(void **state)
+static void a_named_line_is_not_the_previous_senders(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     paste_and_enter("[Jun] [오후 3:25] 1\nMinsu: about 2\n[Daon] [오후 3:25] 3\nMinsu Park: 4");
     press(lab, KEY_CODE_ENTER);
     assert_guesses("Minsu=2;Jun=1;Daon=3;Minsu Park=4;");
 }
 
-static void reactions_and_replies_are_not_guesses(void **state)
+static void reactions_and_replies_are_not_guesses(void **)
 {
-    (void)state;
     start_with("Minsu, Jun");
     paste_and_enter("19:02:11 From Minsu to Everyone:\n\t1\n19:02:12 From Jun to Everyone:\n\t2\n"
                     "19:02:13 From Minsu to Everyone:\n\tReacted to \"2\" with 👍\n"
@@ -272,9 +259,8 @@ static void reactions_and_replies_are_not_guesses(void **state)
     assert_guesses("Minsu=5;Jun=2;Daon=6;");
 }
 
-static void the_summary_names_the_unplayed_questions(void **state)
+static void the_summary_names_the_unplayed_questions(void **)
 {
-    (void)state;
     plan_answer(lab, "03-log", "loss-window", "Is everysec safe?");
     assert_true(planner_add_discussion(&lab->model, "Who is next?", ""));
     start_with(THREE_NAMES);
@@ -294,10 +280,9 @@ static void the_summary_names_the_unplayed_questions(void **state)
     free(page);
 }
 
-static void other_askers_replace_the_last_meetings_people(void **state)
+static void other_askers_replace_the_last_meetings_people(void **)
 {
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
-    (void)state;
     start_with(THREE_NAMES);
     meeting_finish(&lab->model);
     press(lab, KEY_CODE_ESCAPE);
@@ -311,9 +296,8 @@ static void other_askers_replace_the_last_meetings_people(void **state)
     assert_shows(lab, "Ann, Joanna and Bora");
 }
 
-static void a_note_does_not_hold_the_title_of_a_dialog(void **state)
+static void a_note_does_not_hold_the_title_of_a_dialog(void **)
 {
-    (void)state;
     start_with(THREE_NAMES);
     type(lab, "y");
     press(lab, KEY_CODE_ESCAPE);

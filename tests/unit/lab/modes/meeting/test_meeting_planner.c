@@ -46,9 +46,8 @@ static bool agenda_mentions(const struct agenda *agenda, const char *question)
     return false;
 }
 
-static void an_unsure_question_needs_a_choice(void **state)
+static void an_unsure_question_needs_a_choice(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct planner_draft *draft = planner_draft_of(&lab->model);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
@@ -65,9 +64,8 @@ static void an_unsure_question_needs_a_choice(void **state)
     close_lab(lab);
 }
 
-static void each_candidate_is_chosen_by_its_digit(void **state)
+static void each_candidate_is_chosen_by_its_digit(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct search_candidates offered = planner_find_candidates(&lab->model, LOSS_QUESTION);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
@@ -82,9 +80,8 @@ static void each_candidate_is_chosen_by_its_digit(void **state)
     close_lab(lab);
 }
 
-static void one_key_discusses_the_rest_and_esc_loses_nothing(void **state)
+static void one_key_discusses_the_rest_and_esc_loses_nothing(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     paste_as_unsure(lab, FOUR_RUNS, 1);
@@ -110,10 +107,9 @@ static void one_key_discusses_the_rest_and_esc_loses_nothing(void **state)
     close_lab(lab);
 }
 
-static void a_full_meeting_asks_nothing_and_keeps_every_question(void **state)
+static void a_full_meeting_asks_nothing_and_keeps_every_question(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     set_size(lab, 80, 24);
@@ -136,9 +132,8 @@ static void a_full_meeting_asks_nothing_and_keeps_every_question(void **state)
     place_remove(&location);
 }
 
-static void taps_give_a_question_the_time_of_another(void **state)
+static void taps_give_a_question_the_time_of_another(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     set_size(lab, 40, 41);
@@ -154,12 +149,11 @@ static void taps_give_a_question_the_time_of_another(void **state)
     close_lab(lab);
 }
 
-static void questions_beyond_the_agenda_share_its_discussions(void **state)
+static void questions_beyond_the_agenda_share_its_discussions(void **)
 {
     enum { KEPT_COUNT = 20 };
     char pasted[8192] = "";
     struct text text = TEXT(pasted);
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     for (int i = 0; i < KEPT_COUNT; i++)
         text_printf(&text, "Who bakes croissant %d?\n", i);
@@ -193,7 +187,7 @@ static void start_within_limit(struct lab *lab)
     }
 }
 
-static void notes_become_a_meeting_of_their_questions(void **state)
+static void notes_become_a_meeting_of_their_questions(void **)
 {
     enum { QUESTION_COUNT = 6 };
     static const char *const questions[QUESTION_COUNT] = {
@@ -207,7 +201,6 @@ static void notes_become_a_meeting_of_their_questions(void **state)
         "## 가나\n- 소감: Redis는 생각보다 어렵다.\n- %s\n## 다라\n1. %s\n2. %s\n3. 웹소켓은 다시 "
         "읽어야겠다.\n## 마바\n**궁금했던 점**\n- %s\n- %s\n- %s\n- Redis was new to me.",
         "Redis 관련\n- Redis는 생각보다 어렵다.\n- %s\n- %s\n- %s\n- %s\n- %s\n- %s"};
-    (void)state;
     for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
         char notes[2048] = "";
         text_printf(&TEXT(notes), layouts[i], questions[0], questions[1], questions[2],
@@ -227,9 +220,8 @@ static void notes_become_a_meeting_of_their_questions(void **state)
     }
 }
 
-static void a_question_can_be_removed_or_sent_to_the_discussion(void **state)
+static void a_question_can_be_removed_or_sent_to_the_discussion(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct planner_draft *draft = planner_draft_of(&lab->model);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
@@ -256,9 +248,8 @@ static void a_question_can_be_removed_or_sent_to_the_discussion(void **state)
     close_lab(lab);
 }
 
-static void a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker(void **state)
+static void a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker(void **)
 {
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     const struct discussions *discussions = &meeting_of(&lab->model)->plan.discussions;
     planner_clear(&lab->model);
@@ -277,7 +268,7 @@ static void a_full_agenda_joins_discussions_and_a_repeated_one_gains_its_asker(v
     close_lab(lab);
 }
 
-static void the_member_with_the_fewest_answers_is_asked_first(void **state)
+static void the_member_with_the_fewest_answers_is_asked_first(void **)
 {
     /* Each question has an asker's initial, and is Answered, Undecided or Discussed. */
     static const struct {
@@ -289,7 +280,6 @@ static void the_member_with_the_fewest_answers_is_asked_first(void **state)
     static const enum planner_outcome outcomes[] = {
         ['A'] = PLANNER_ANSWERED, ['U'] = PLANNER_UNDECIDED, ['D'] = PLANNER_DISCUSSED};
     static struct planner_draft draft;
-    (void)state;
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         draft.count = (uint32_t)strlen(cases[i].askers);
@@ -303,13 +293,12 @@ static void the_member_with_the_fewest_answers_is_asked_first(void **state)
 }
 
 /* Four of the five runs fit, and Joon's only question comes last. */
-static void the_members_take_turns_for_the_meetings_time(void **state)
+static void the_members_take_turns_for_the_meetings_time(void **)
 {
     static const char *const questions[] = {SPOF_QUESTION, SOCKET_QUESTION, HEADER_QUESTION,
                                             LOSS_QUESTION, CACHE_QUESTION};
     enum { COUNT = sizeof questions / sizeof *questions };
     static struct chat_entry entries[COUNT];
-    (void)state;
     struct lab *lab = open_planner(LANGUAGE_EN);
     struct planner_draft *draft = planner_draft_of(&lab->model);
     for (int i = 0; i < COUNT; i++) {

@@ -175,10 +175,9 @@ static void assert_summary_has_answers(const struct where *location)
     free(page);
 }
 
-static void four_pasted_questions_are_answered(void **state)
+static void four_pasted_questions_are_answered(void **)
 {
     char buffer[AGENDA_LIST_BYTES];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "g");
@@ -228,7 +227,7 @@ static bool offers_subject(struct lab *lab, const char *question, const char *id
     return false;
 }
 
-static void reworded_questions_match_their_lessons(void **state)
+static void reworded_questions_match_their_lessons(void **)
 {
     static const char *const rows[][2] = {
         {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "persistence.story"},
@@ -259,7 +258,6 @@ static void reworded_questions_match_their_lessons(void **state)
         {"오늘 몇 시에 시작하나요?", ""},
         {"다들 연결 잘 되나요?", ""},
     };
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct home *home = home_of(&lab->model);
     unsigned mismatches = 0;
@@ -278,12 +276,11 @@ static void reworded_questions_match_their_lessons(void **state)
     close_lab(lab);
 }
 
-static void a_paste_is_read_as_questions_or_names(void **state)
+static void a_paste_is_read_as_questions_or_names(void **)
 {
     static const char *const pastes[] = {
         "Ha\nMina", "SPOF가 뭔가요?",
         "[민수] [오후 9:01] 안녕하세요\n[지연] [오후 9:02] 킵얼라이브가 뭐예요?", "점심 뭐 먹죠?"};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     type(lab, "g");
@@ -304,14 +301,13 @@ static void paste_and_accept(struct lab *lab, const char *text)
     accept_questions(lab);
 }
 
-static void questions_are_read_in_any_layout(void **state)
+static void questions_are_read_in_any_layout(void **)
 {
     static const char *const pastes[] = {
         "Redis: 죽으면 데이터는 어떻게 되나요?\nkeep-alive: 헤더란?\nSPOF: 어떻게 없애나요?",
         "Redis는 데이터를 잃나요? 어떻게 하나요? keep-alive 헤더란? SPOF는 어떻게 없애나요?",
         ("- [ ] **Redis는 데이터를 잃나요?**\n• keep-alive 헤더란?\n| 3 | SPOF는 어떻게 "
          "없애나요? |")};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     char buffer[4 * ASKED_BYTES];
@@ -338,10 +334,9 @@ static void questions_are_read_in_any_layout(void **state)
     close_lab(lab);
 }
 
-static void a_question_without_a_lesson_is_discussed(void **state)
+static void a_question_without_a_lesson_is_discussed(void **)
 {
     char output[1024], path[1024];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
@@ -392,9 +387,8 @@ static char *write_summary(const struct where *location, const char *name)
     return read_whole(path);
 }
 
-static void a_document_gives_questions_askers_and_participants(void **state)
+static void a_document_gives_questions_askers_and_participants(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     type(lab, "g");
@@ -410,9 +404,8 @@ static void a_document_gives_questions_askers_and_participants(void **state)
     close_lab(lab);
 }
 
-static void members_who_are_named_by_letters_all_take_part(void **state)
+static void members_who_are_named_by_letters_all_take_part(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     type(lab, "g");
@@ -424,9 +417,8 @@ static void members_who_are_named_by_letters_all_take_part(void **state)
     close_lab(lab);
 }
 
-static void a_table_on_another_question_is_not_the_answer(void **state)
+static void a_table_on_another_question_is_not_the_answer(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "g/");
     submit_words(lab, "Does more bandwidth make a small request faster?");
@@ -439,9 +431,8 @@ static void a_table_on_another_question_is_not_the_answer(void **state)
     close_lab(lab);
 }
 
-static void a_table_is_finished_after_a_restart(void **state)
+static void a_table_is_finished_after_a_restart(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
@@ -481,9 +472,8 @@ static struct lab *restart_at(struct lab *lab, const struct where *location, con
     return lab;
 }
 
-static void each_question_is_answered_and_resumed(void **state)
+static void each_question_is_answered_and_resumed(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
@@ -518,13 +508,12 @@ static void each_question_is_answered_and_resumed(void **state)
     place_remove(&location);
 }
 
-static void a_meeting_finishes_early_before_a_discussion_or_an_answer(void **state)
+static void a_meeting_finishes_early_before_a_discussion_or_an_answer(void **)
 {
     static const char *const agendas[] = {
         "What does a chat need to run on two servers?\nHow does a web crawler avoid loops?",
         "What does a chat need to run on two servers?\n"
         "Redis Pub/Sub, RabbitMQ or Kafka between chat servers?"};
-    (void)state;
     for (size_t i = 0; i < sizeof agendas / sizeof *agendas; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         type(lab, "g");
@@ -536,9 +525,8 @@ static void a_meeting_finishes_early_before_a_discussion_or_an_answer(void **sta
     }
 }
 
-static void a_guess_of_one_is_singular(void **state)
+static void a_guess_of_one_is_singular(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = begin_meeting(&location, "01-plug:restart");
     guess_of_three(lab, "1", "2", "3");
@@ -550,9 +538,8 @@ static void a_guess_of_one_is_singular(void **state)
     place_remove(&location);
 }
 
-static void a_letter_that_is_no_key_starts_a_question(void **state)
+static void a_letter_that_is_no_key_starts_a_question(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     type(lab, "g");
     submit_words(lab, "Is a replica a backup?");
@@ -565,10 +552,9 @@ static void a_letter_that_is_no_key_starts_a_question(void **state)
     close_lab(lab);
 }
 
-static void a_note_on_the_table_has_the_selected_row(void **state)
+static void a_note_on_the_table_has_the_selected_row(void **)
 {
     struct saved_note note;
-    (void)state;
     struct where location = place_make();
     struct lab *lab = begin_meeting(&location, "01-plug:restart");
     paste_and_accept(lab, "A: 전부 날아갈 듯요\nB: 하나도 안 날아가요\nC: 전부 남아요");
@@ -588,9 +574,8 @@ static void a_note_on_the_table_has_the_selected_row(void **state)
     place_remove(&location);
 }
 
-static void circled_numbers_and_words_meaning_all_count_as_guesses(void **state)
+static void circled_numbers_and_words_meaning_all_count_as_guesses(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     plan_lessons(lab, "08-keep-alive:idle-header");
     press(lab, KEY_CODE_ENTER);
@@ -606,7 +591,7 @@ static void circled_numbers_and_words_meaning_all_count_as_guesses(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_plays_the_act_that_explains_the_question(void **state)
+static void a_lesson_plays_the_act_that_explains_the_question(void **)
 {
     static const char *const rows[][2] = {
         {"Does more bandwidth make a TCP handshake faster?", "bandwidth"},
@@ -614,7 +599,6 @@ static void a_lesson_plays_the_act_that_explains_the_question(void **state)
         {"Which side gets TIME_WAIT after the FIN?", "source-ports"},
         {"What is a hash tag in Redis Cluster?", "hash-tag"},
     };
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     type(lab, "g");

@@ -28,9 +28,8 @@ static struct lab *play_one_question(const struct where *location)
     return lab;
 }
 
-static void the_summary_needs_no_progress_file(void **state)
+static void the_summary_needs_no_progress_file(void **)
 {
-    (void)state;
     struct lab *lab = play_one_question(NULL);
     assert_shows(lab, "2 of your 3 guesses were right.");
     assert_shows(lab, "B and C were right");
@@ -75,9 +74,8 @@ static void save_to_a_full_disk(struct lab *lab, const struct where *location)
     }
 }
 
-static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **state)
+static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **)
 {
-    (void)state;
     static const char *const expected[] = {"B: 20,000 orders → 40,000 orders (4만)",
                                            "Result: **42,274 orders**", "- C: third\n",
                                            "outage meeting-1-2-01-plug.lab"};
@@ -117,9 +115,8 @@ static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **s
     place_remove(&location);
 }
 
-static void a_meeting_moves_to_another_machine_as_text(void **state)
+static void a_meeting_moves_to_another_machine_as_text(void **)
 {
-    (void)state;
     struct where from = place_make(), to = place_make();
     struct lab *lab = play_one_question(&from);
     struct progress *imported = open_good(&to);
@@ -161,9 +158,8 @@ static void store_old_meeting(const struct where *location)
     progress_close(progress);
 }
 
-static void a_replaced_question_is_not_confused_with_its_successor(void **state)
+static void a_replaced_question_is_not_confused_with_its_successor(void **)
 {
-    (void)state;
     struct where location = place_make();
     char output[8192];
     meeting_clock_ms = NOW;
@@ -184,9 +180,8 @@ static void a_replaced_question_is_not_confused_with_its_successor(void **state)
     place_remove(&location);
 }
 
-static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
+static void the_retro_keeps_the_choices_of_a_retired_question(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct progress *progress = open_good(&location);
     struct saved_attempt attempt = attempt_of("09-connections", NOW);
@@ -212,9 +207,8 @@ static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
     place_remove(&location);
 }
 
-static void a_link_opens_the_steps_for_a_reader_who_missed_the_meeting(void **state)
+static void a_link_opens_the_steps_for_a_reader_who_missed_the_meeting(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     location_go(&lab->model, "#21-idempotency&step=settings");

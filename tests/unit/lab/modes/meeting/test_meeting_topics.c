@@ -55,10 +55,9 @@ static void assert_in_page_and_clipboard(const char *page, const char *expected)
     assert_contains(host.copied, expected);
 }
 
-static void four_topics_are_answered_in_plain_korean(void **state)
+static void four_topics_are_answered_in_plain_korean(void **)
 {
     static char page[65536];
-    (void)state;
     struct where location = place_make();
     struct lab *lab = plan_topics(&location);
     press(lab, KEY_CODE_ENTER);
@@ -96,9 +95,8 @@ static void four_topics_are_answered_in_plain_korean(void **state)
     place_remove(&location);
 }
 
-static void every_shipped_question_can_be_picked_and_named(void **state)
+static void every_shipped_question_can_be_picked_and_named(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
         const struct lesson *lesson = home_of(&lab->model)->lessons[i];
@@ -128,9 +126,8 @@ static struct lab *reload(struct lab *lab, const struct where *location)
     return lab;
 }
 
-static void the_chosen_question_is_shown_linked_and_stored(void **state)
+static void the_chosen_question_is_shown_linked_and_stored(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_KO);
     set_size(lab, 120, 40);
@@ -162,9 +159,8 @@ static void the_chosen_question_is_shown_linked_and_stored(void **state)
     }
 }
 
-static void a_reload_keeps_what_the_host_typed(void **state)
+static void a_reload_keeps_what_the_host_typed(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = begin_meeting(&location, "01-plug:plug");
     type(lab, "4321");
@@ -193,9 +189,8 @@ static void a_reload_keeps_what_the_host_typed(void **state)
     place_remove(&location);
 }
 
-static void a_reload_keeps_the_answer_of_a_guest(void **state)
+static void a_reload_keeps_the_answer_of_a_guest(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     lab->model.slices = true;

@@ -24,11 +24,10 @@ static struct lab *open_link(const char *link)
     return lab;
 }
 
-static void a_result_line_is_found_in_any_chat_and_checked_against_the_run(void **state)
+static void a_result_line_is_found_in_any_chat_and_checked_against_the_run(void **)
 {
     struct result_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
     char own_line[200] = "", chat[300], error_text[400] = "";
-    (void)state;
     result_line_append(&TEXT(own_line), &line, LANGUAGE_KO);
     snprintf(chat, sizeof chat, "[민수] [오후 3:25] %s ㅋㅋ\n", own_line);
     strstr(chat, " seed")[0] = '\n';
@@ -70,11 +69,10 @@ static const char *submit_guest_guess(struct lab *guest, const char *guess)
     return host.copied;
 }
 
-static void a_guest_answers_the_question_of_the_meeting(void **state)
+static void a_guest_answers_the_question_of_the_meeting(void **)
 {
     static const char *const rows[][3] = {{"01-plug,03-log", "40000", "40000"},
                                           {"09-connections,01-plug", "2", "b"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *host_lab = open_link("#");
         char chat[1100];
@@ -111,7 +109,7 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
     }
 }
 
-static void a_line_for_a_replaced_question_is_skipped(void **state)
+static void a_line_for_a_replaced_question_is_skipped(void **)
 {
     struct lab *lab = begin_meeting(NULL, "01-plug:plug");
     struct result_line old = {.name = "Minsu",
@@ -119,7 +117,6 @@ static void a_line_for_a_replaced_question_is_skipped(void **state)
                               .cells = {"kept", "round 1", "0"},
                               .seed = lab->model.look.seed};
     char line[200] = "";
-    (void)state;
     result_line_append(&TEXT(line), &old, LANGUAGE_EN);
     paste(lab, line);
     assert_shows(lab, "0 used");
@@ -127,9 +124,8 @@ static void a_line_for_a_replaced_question_is_skipped(void **state)
     close_lab(lab);
 }
 
-static void an_invalid_link_reports_its_problem(void **state)
+static void an_invalid_link_reports_its_problem(void **)
 {
-    (void)state;
     struct lab *lab = open_link("#meeting=01-plug,02-sa");
     assert_shows(lab, "Lesson 02-sa was not found");
     close_lab(lab);
@@ -138,7 +134,7 @@ static void an_invalid_link_reports_its_problem(void **state)
     close_lab(lab);
 }
 
-static void pasted_results_are_listed_beside_the_known_responses(void **state)
+static void pasted_results_are_listed_beside_the_known_responses(void **)
 {
     static char page[65536];
     char own_line[600] = "", other_line[600] = "", error_text[400] = "";
@@ -146,7 +142,6 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     struct shared_result result;
     struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
     struct oncall *oncall = advanced_get_console(&lab->model);
-    (void)state;
     drill_advance_until_ready(drill_of(oncall));
     drill_acknowledge(drill_of(oncall));
     drill_submit_line(drill_of(oncall), "escalate");

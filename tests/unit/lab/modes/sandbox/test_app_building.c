@@ -20,10 +20,9 @@ static const char *path_of(const char *name)
     return path;
 }
 
-static int remove_saved_worlds(void **state)
+static int remove_saved_worlds(void **)
 {
     DIR *folder = opendir(worlds);
-    (void)state;
     for (const struct dirent *entry; folder && (entry = readdir(folder)) != NULL;)
         if (entry->d_name[0] != '.')
             unlink(path_of(entry->d_name));
@@ -75,9 +74,8 @@ static struct lab *open_shop(void)
     return lab;
 }
 
-static void a_system_can_be_built_broken_and_saved(void **state)
+static void a_system_can_be_built_broken_and_saved(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     assert_true(now_ns(lab) > 2 * SECOND_NS);
     assert_true(is_set(lab, "cache-2", "replicaof", "cache"));
@@ -101,9 +99,8 @@ static void a_system_can_be_built_broken_and_saved(void **state)
     close_lab(lab);
 }
 
-static void undo_reverts_a_whole_addition(void **state)
+static void undo_reverts_a_whole_addition(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, "p");
     pass(lab, SECOND_NS);
@@ -122,9 +119,8 @@ static void undo_reverts_a_whole_addition(void **state)
     close_lab(lab);
 }
 
-static void a_restart_keeps_components_and_settings_but_no_fault(void **state)
+static void a_restart_keeps_components_and_settings_but_no_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     menu_run(lab, "e", "Persistence");
     assert_shows(lab, "AOF + RDB");
@@ -150,9 +146,8 @@ static void a_restart_keeps_components_and_settings_but_no_fault(void **state)
     close_lab(lab);
 }
 
-static void the_prompt_remembers_the_commands_of_a_key(void **state)
+static void the_prompt_remembers_the_commands_of_a_key(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, ":");
     press(lab, KEY_CODE_UP);
@@ -161,9 +156,8 @@ static void the_prompt_remembers_the_commands_of_a_key(void **state)
     close_lab(lab);
 }
 
-static void any_value_can_be_typed(void **state)
+static void any_value_can_be_typed(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     menu_run(lab, "e", "maxmemory");
     menu_run(lab, "", "Other value");
@@ -173,9 +167,8 @@ static void any_value_can_be_typed(void **state)
     close_lab(lab);
 }
 
-static void a_row_shows_its_cost_before_it_is_chosen(void **state)
+static void a_row_shows_its_cost_before_it_is_chosen(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, "a7");
     assert_hides(lab, "add mysql db on mysql-1");
@@ -195,9 +188,8 @@ static void a_row_shows_its_cost_before_it_is_chosen(void **state)
     close_lab(lab);
 }
 
-static void the_database_is_suggested_before_its_cache(void **state)
+static void the_database_is_suggested_before_its_cache(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "s");
     press(lab, KEY_CODE_ENTER);
@@ -207,9 +199,8 @@ static void the_database_is_suggested_before_its_cache(void **state)
     close_lab(lab);
 }
 
-static void the_commands_can_be_edited_first(void **state)
+static void the_commands_can_be_edited_first(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, "a7e max_connections=77");
     press(lab, KEY_CODE_UP);
@@ -224,13 +215,12 @@ static void the_commands_can_be_edited_first(void **state)
     close_lab(lab);
 }
 
-static void no_menu_is_truncated_at_any_size(void **state)
+static void no_menu_is_truncated_at_any_size(void **)
 {
     static const char *const keys[] = {"a", "a]", "e", "c", "f", "w"};
     static const int sizes[][2] = {{23, 80}, {31, 97}, {40, 120}, {60, 200}};
     struct lab *lab = open_shop();
     const struct menu *menu = menu_of(&lab->model);
-    (void)state;
     for (unsigned pass_index = 0; pass_index < 8; pass_index++) {
         set_size(lab, sizes[pass_index / 2][0], sizes[pass_index / 2][1]);
         for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
@@ -247,9 +237,8 @@ static void no_menu_is_truncated_at_any_size(void **state)
     close_lab(lab);
 }
 
-static void enter_creates_a_missing_machine(void **state)
+static void enter_creates_a_missing_machine(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     command(lab, "add server web-3 on app-3");
     assert_shows(lab, "There is no host");
@@ -265,9 +254,8 @@ static void enter_creates_a_missing_machine(void **state)
     close_lab(lab);
 }
 
-static void saving_never_loses_a_file_or_the_world(void **state)
+static void saving_never_loses_a_file_or_the_world(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     command(lab, "save shop");
     menu_run(lab, "a", "Redis Sentinel");
@@ -306,10 +294,9 @@ static void saving_never_loses_a_file_or_the_world(void **state)
     close_lab(lab);
 }
 
-static void a_shared_run_opens_with_its_components(void **state)
+static void a_shared_run_opens_with_its_components(void **)
 {
     char line[500];
-    (void)state;
     struct lab *lab = open_shop();
     command(lab, "save shop");
     snprintf(line, sizeof line, "share %s", path_of("run.lab"));
@@ -325,9 +312,8 @@ static void a_shared_run_opens_with_its_components(void **state)
     close_lab(lab);
 }
 
-static void a_comparison_is_edited_on_side_b(void **state)
+static void a_comparison_is_edited_on_side_b(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     menu_run(lab, "a", "Prometheus");
     type(lab, "b");
@@ -347,7 +333,7 @@ static void a_comparison_is_edited_on_side_b(void **state)
 }
 
 /* The random sequences include faults and moves of the clock. */
-static void random_key_sequences_keep_the_world_consistent(void **state)
+static void random_key_sequences_keep_the_world_consistent(void **)
 {
     static const char *const keys[] = {
         "a1\n",        "a2\n",       "a3\n",       "a4\n",       "a5\n",       "a6\n",
@@ -357,7 +343,6 @@ static void random_key_sequences_keep_the_world_consistent(void **state)
         "\b",          "\b",         "e1\n2\n",    "e3\n1\n",    "f1\n",       "f8\n",
         "\t",          "\t",         "\t",         "<"};
     const char *seed_count = getenv("OUTAGE_SEEDS");
-    (void)state;
     for (uint32_t seed = 1; seed <= (seed_count ? strtoul(seed_count, NULL, 10) : 8); seed++) {
         struct lab *lab = open_lab(seed % 2 ? LANGUAGE_EN : LANGUAGE_KO);
         uint32_t random_state = seed;

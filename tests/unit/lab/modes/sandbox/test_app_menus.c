@@ -45,9 +45,8 @@ static void choose_persistence(struct lab *lab, const char *mode)
     menu_run(lab, "", mode);
 }
 
-static void persistence_is_one_choice(void **state)
+static void persistence_is_one_choice(void **)
 {
-    (void)state;
     struct lab *lab = open_system(REDIS);
     choose_persistence(lab, "AOF + RDB");
     assert_true(has_setting_value(lab, "cache", "save", "1 1") &&
@@ -65,9 +64,8 @@ static void persistence_is_one_choice(void **state)
     close_lab(lab);
 }
 
-static void disabling_persistence_removes_the_old_snapshot(void **state)
+static void disabling_persistence_removes_the_old_snapshot(void **)
 {
-    (void)state;
     for (int stopped = 0; stopped < 2; stopped++) {
         struct lab *lab = open_system(REDIS);
         tab_to(lab, "cache");
@@ -90,9 +88,8 @@ static void disabling_persistence_removes_the_old_snapshot(void **state)
     }
 }
 
-static void the_next_larger_load_is_preselected(void **state)
+static void the_next_larger_load_is_preselected(void **)
 {
-    (void)state;
     struct lab *lab = open_system(REDIS);
     tab_to(lab, "cache");
     type(lab, "c");
@@ -105,9 +102,8 @@ static void the_next_larger_load_is_preselected(void **state)
     close_lab(lab);
 }
 
-static void websocket_traffic_is_set_as_a_user_count(void **state)
+static void websocket_traffic_is_set_as_a_user_count(void **)
 {
-    (void)state;
     struct lab *lab = open_system(CHAT);
     type(lab, "c");
     assert_shows(lab, "80 users");
@@ -117,9 +113,8 @@ static void websocket_traffic_is_set_as_a_user_count(void **state)
     close_lab(lab);
 }
 
-static void a_second_chat_server_offers_pubsub(void **state)
+static void a_second_chat_server_offers_pubsub(void **)
 {
-    (void)state;
     struct lab *lab = open_system(CHAT);
     assert_hides(lab, "broker");
     menu_run(lab, "a", "Another web server");

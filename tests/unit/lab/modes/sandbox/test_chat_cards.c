@@ -54,9 +54,8 @@ static int64_t count_missed_on_card(const char *const *defect, const char *const
     return missed;
 }
 
-static void only_the_broken_design_shows_missed_deliveries(void **state)
+static void only_the_broken_design_shows_missed_deliveries(void **)
 {
-    (void)state;
     static const struct {
         const char *const *defect, *const *fault;
     } cases[] = {{no_gap_fetching, deploy},

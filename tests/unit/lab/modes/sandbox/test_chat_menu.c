@@ -86,9 +86,8 @@ static void assert_same_settings(struct lab *lab, const char *name, struct lab *
     }
 }
 
-static void thirty_one_keys_build_the_recommended_chat(void **state)
+static void thirty_one_keys_build_the_recommended_chat(void **)
 {
-    (void)state;
     struct lab *lab = open_new_chat();
     for (int i = 0; i < RECOMMENDED_CHANGES; i++) {
         run_command(lab, "run 300ms");
@@ -121,9 +120,8 @@ static void thirty_one_keys_build_the_recommended_chat(void **state)
 }
 
 /* The example's model has the small load of its real test, and leaves out nginx's limits. */
-static void the_ready_made_chat_has_the_settings_of_the_example(void **state)
+static void the_ready_made_chat_has_the_settings_of_the_example(void **)
 {
-    (void)state;
     struct lab *lab = open_system("a"), *example = page_open(LANGUAGE_EN, 80, 24);
     assert_true(model_open_file(&example->model, OUTAGE_SOURCE_DIR "/examples/chat/chat.lab"));
 
@@ -137,9 +135,8 @@ static void the_ready_made_chat_has_the_settings_of_the_example(void **state)
     close_lab(lab);
 }
 
-static void released_worlds_keep_their_numbers(void **state)
+static void released_worlds_keep_their_numbers(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"1", "/one-redis.lab"}, {"8", "/chat.lab"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_system(cases[i][0]);
@@ -148,9 +145,8 @@ static void released_worlds_keep_their_numbers(void **state)
     }
 }
 
-static void the_changes_have_the_names_of_grow_a_chat(void **state)
+static void the_changes_have_the_names_of_grow_a_chat(void **)
 {
-    (void)state;
     char error[200] = "";
     struct brief *brief =
         brief_open(OUTAGE_SOURCE_DIR "/briefs/grow-a-chat", LANGUAGE_EN, &TEXT(error));
@@ -176,9 +172,8 @@ static void the_changes_have_the_names_of_grow_a_chat(void **state)
     brief_close(brief);
 }
 
-static void the_spares_cost_what_the_topic_says_and_remove_the_spofs(void **state)
+static void the_spares_cost_what_the_topic_says_and_remove_the_spofs(void **)
 {
-    (void)state;
     struct lab *lab = open_system("a");
     menu_run(lab, "a", "Add a standby");
     menu_run(lab, "a", "Add a MySQL replica");
@@ -194,9 +189,8 @@ static void the_spares_cost_what_the_topic_says_and_remove_the_spofs(void **stat
     close_lab(lab);
 }
 
-static void backends_serve_the_chat_in_any_order(void **state)
+static void backends_serve_the_chat_in_any_order(void **)
 {
-    (void)state;
     static const char *const orders[][3] = {{"Chat", "MySQL", "Redis cache"},
                                             {"MySQL", "Redis cache", "Chat"},
                                             {"Redis cache", "Chat", "PostgreSQL"},
@@ -220,9 +214,8 @@ static void backends_serve_the_chat_in_any_order(void **state)
     }
 }
 
-static void a_database_serves_a_released_chat_and_can_be_removed(void **state)
+static void a_database_serves_a_released_chat_and_can_be_removed(void **)
 {
-    (void)state;
     struct lab *lab = open_system("8");
     run_command(lab, "run 3s");
     menu_run(lab, "a", "MySQL");
@@ -239,9 +232,8 @@ static void a_database_serves_a_released_chat_and_can_be_removed(void **state)
     close_lab(lab);
 }
 
-static void a_redis_that_becomes_a_cache_loses_nothing(void **state)
+static void a_redis_that_becomes_a_cache_loses_nothing(void **)
 {
-    (void)state;
     struct lab *lab = open_system("0");
     menu_run(lab, "a", "Web server");
     menu_run(lab, "a", "Redis cache");
@@ -252,9 +244,8 @@ static void a_redis_that_becomes_a_cache_loses_nothing(void **state)
     close_lab(lab);
 }
 
-static void a_tier_changes_together_and_restarts_if_it_must(void **state)
+static void a_tier_changes_together_and_restarts_if_it_must(void **)
 {
-    (void)state;
     struct lab *lab = open_system("8");
     run_command(lab, "run 3s");
     select_part(lab, "chat-1");
@@ -272,9 +263,8 @@ static void a_tier_changes_together_and_restarts_if_it_must(void **state)
     close_lab(lab);
 }
 
-static void turning_heartbeats_off_strands_users(void **state)
+static void turning_heartbeats_off_strands_users(void **)
 {
-    (void)state;
     static const int64_t stranded[] = {100, 0};
     struct lab *lab = open_system("a");
     for (size_t i = 0; i < 2; i++) {
@@ -287,9 +277,8 @@ static void turning_heartbeats_off_strands_users(void **state)
     close_lab(lab);
 }
 
-static void the_chat_returns_to_its_steady_rate_after_a_failover(void **state)
+static void the_chat_returns_to_its_steady_rate_after_a_failover(void **)
 {
-    (void)state;
     struct lab *lab = open_system("a");
     run_command(lab, "run 10s");
     run_command(lab, "power-cut redis-1");
@@ -303,9 +292,8 @@ static void the_chat_returns_to_its_steady_rate_after_a_failover(void **state)
     close_lab(lab);
 }
 
-static void stranded_users_are_not_summed_up_as_no_downtime(void **state)
+static void stranded_users_are_not_summed_up_as_no_downtime(void **)
 {
-    (void)state;
     struct lab *lab = open_system("a");
     run_command(lab, "run 5s");
     run_command(lab, "power-cut app-2");
@@ -320,9 +308,8 @@ static void stranded_users_are_not_summed_up_as_no_downtime(void **state)
     close_lab(lab);
 }
 
-static void a_move_shares_a_host_and_can_be_undone(void **state)
+static void a_move_shares_a_host_and_can_be_undone(void **)
 {
-    (void)state;
     struct lab *lab = open_system("a");
     run_command(lab, "run 1s");
     select_part(lab, "db");
@@ -341,9 +328,8 @@ static void a_move_shares_a_host_and_can_be_undone(void **state)
     close_lab(lab);
 }
 
-static void the_changes_work_in_any_order(void **state)
+static void the_changes_work_in_any_order(void **)
 {
-    (void)state;
     const char *seeds = getenv("OUTAGE_SEEDS");
     for (uint64_t seed = 1; seed <= strtoull(seeds ? seeds : "2", NULL, 10); seed++) {
         struct lab *lab = open_new_chat();

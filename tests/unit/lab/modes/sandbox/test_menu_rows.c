@@ -87,9 +87,8 @@ static bool play_seed(uint64_t seed)
     return is_sound;
 }
 
-static void every_offered_row_applies_and_can_be_saved(void **state)
+static void every_offered_row_applies_and_can_be_saved(void **)
 {
-    (void)state;
     const char *seeds = getenv("OUTAGE_SEEDS");
     unsigned failures = 0;
     for (uint64_t seed = 1; seed <= strtoull(seeds ? seeds : "44", NULL, 10); seed++)

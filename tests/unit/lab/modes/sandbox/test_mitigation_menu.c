@@ -56,16 +56,15 @@ static int64_t served_after_spike(struct lab *lab)
     return number(lab, "users", "acked") - before;
 }
 
-static void without_a_mitigation_the_shop_stays_down(void **state)
+static void without_a_mitigation_the_shop_stays_down(void **)
 {
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     assert_int_equal(served_after_spike(lab), 0);
     assert_shows(lab, "Every request is failing.");
     close_lab(lab);
 }
 
-static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
+static void one_key_applies_a_mitigation_and_undo_reverts_it(void **)
 {
     static const struct {
         const char *keys, *component, *key, *value, *counter;
@@ -78,7 +77,6 @@ static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
                 {"4", "users", "retry_budget", "grpc", NULL},
                 {"5", "users", "retry", "no", NULL},
                 {"8", "shop", "concurrency_limit", "gradient2", "shed"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = open_storm(LANGUAGE_EN);
         mitigate(lab, rows[i].keys);
@@ -100,9 +98,8 @@ static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
     }
 }
 
-static void a_server_that_only_computes_gets_fewer_threads_with_its_queue(void **state)
+static void a_server_that_only_computes_gets_fewer_threads_with_its_queue(void **)
 {
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     command(lab, "set shop external=0s service=2ms maxThreads=200");
     mitigate(lab, "6");
@@ -110,9 +107,8 @@ static void a_server_that_only_computes_gets_fewer_threads_with_its_queue(void *
     close_lab(lab);
 }
 
-static void the_diagram_shows_an_open_breaker(void **state)
+static void the_diagram_shows_an_open_breaker(void **)
 {
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     mitigate(lab, "1");
     command(lab, "run 15s");
@@ -123,9 +119,8 @@ static void the_diagram_shows_an_open_breaker(void **state)
     close_lab(lab);
 }
 
-static void every_mitigation_is_listed_in_full_and_accepted(void **state)
+static void every_mitigation_is_listed_in_full_and_accepted(void **)
 {
-    (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_storm((enum language)language);
         const struct menu *menu = menu_of(&lab->model);
@@ -149,7 +144,7 @@ static void every_mitigation_is_listed_in_full_and_accepted(void **state)
     }
 }
 
-static void f_lists_traffic_and_response_faults(void **state)
+static void f_lists_traffic_and_response_faults(void **)
 {
     static const char *const rows[][2] = {{"Traffic spike", "spike users x3 for 10s"},
                                           {"Burst", "rush users 600 within 1s"},
@@ -158,7 +153,6 @@ static void f_lists_traffic_and_response_faults(void **state)
                                           {"Slow", "slow-answers shop 20% by=2s for 30s"},
                                           {"Crash", "crash-after shop 10s"},
                                           {"End the crash", "mend shop"}};
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         menu_run(lab, "f", rows[i][0]);
@@ -169,11 +163,10 @@ static void f_lists_traffic_and_response_faults(void **state)
     close_lab(lab);
 }
 
-static void r_ends_response_faults(void **state)
+static void r_ends_response_faults(void **)
 {
     static const char *const rows[][2] = {{"Error", "fail-answers shop 0%"},
                                           {"Slow", "slow-answers shop 0%"}};
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         menu_run(lab, "f", rows[i][0]);
@@ -205,9 +198,8 @@ static const struct limit_result *run_limit_search(struct lab *lab)
     return limit_result(finder_of(&lab->model)->search);
 }
 
-static void m_shows_what_a_mitigation_changes(void **state)
+static void m_shows_what_a_mitigation_changes(void **)
 {
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     const struct limit_result *result = run_limit_search(lab);
     uint64_t limit = result->highest;
@@ -229,7 +221,7 @@ static void m_shows_what_a_mitigation_changes(void **state)
     close_lab(lab);
 }
 
-static void a_mitigation_can_be_the_bottleneck(void **state)
+static void a_mitigation_can_be_the_bottleneck(void **)
 {
     static const char *const rows[][3] = {
         {"set users rate_limit=20/s", "rate_limit", "40/s"},
@@ -238,7 +230,6 @@ static void a_mitigation_can_be_the_bottleneck(void **state)
         {"set lb limit_conn=4", "limit_conn", "8"},
         {"set lb limit_req=\"rate=20r/s burst=5 nodelay\"", "limit_req",
          "rate=40r/s burst=10 nodelay"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char script[400];
         struct limit_error error;
@@ -263,9 +254,8 @@ static void a_mitigation_can_be_the_bottleneck(void **state)
     }
 }
 
-static void an_instance_that_is_yet_to_start_is_not_shown_as_dead(void **state)
+static void an_instance_that_is_yet_to_start_is_not_shown_as_dead(void **)
 {
-    (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     command(lab, "add hpa scale on users-1 target=shop minReplicas=2 pod_start=5s");
     command(lab, "run 1s");

@@ -21,17 +21,15 @@ static const char *const sentences[STOP_COUNT] = {
 static struct where place;
 static struct impact recorded[STOP_COUNT];
 
-static int enter_folder(void **state)
+static int enter_folder(void **)
 {
-    (void)state;
     place = place_make();
     return chdir(place.folder) || setenv("XDG_DATA_HOME", place.folder, 1);
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
     struct where worlds = {0};
-    (void)state;
     text_add(&TEXT(worlds.folder), "outage/worlds");
     if (access(worlds.folder, F_OK) == 0)
         place_remove(&worlds);
@@ -134,9 +132,8 @@ static void append_last_figures(struct text *to)
     impact_append_line(to, &impact, LANGUAGE_EN);
 }
 
-static void a_talk_replays_from_its_file_and_its_link(void **state)
+static void a_talk_replays_from_its_file_and_its_link(void **)
 {
-    (void)state;
     char link[ANSWER_BYTES], figures[LINE_BYTES] = "";
     struct address address;
     struct lab *lab = record_talk();
@@ -182,9 +179,8 @@ static void a_talk_replays_from_its_file_and_its_link(void **state)
     kill_lab(lab);
 }
 
-static void a_talk_runs_in_a_meeting_and_is_in_its_summary(void **state)
+static void a_talk_runs_in_a_meeting_and_is_in_its_summary(void **)
 {
-    (void)state;
     char link[ANSWER_BYTES], figures[LINE_BYTES] = "";
     struct lab *lab = record_talk();
     choose(lab, "w1");
@@ -230,9 +226,8 @@ static void a_talk_runs_in_a_meeting_and_is_in_its_summary(void **state)
     kill_lab(lab);
 }
 
-static void a_talk_after_a_lesson_leads_to_the_takeaways(void **state)
+static void a_talk_after_a_lesson_leads_to_the_takeaways(void **)
 {
-    (void)state;
     struct lab *lab = open_system();
     add_stop(lab, sentences[0]);
     choose(lab, "w5");
@@ -248,9 +243,8 @@ static void a_talk_after_a_lesson_leads_to_the_takeaways(void **state)
     kill_lab(lab);
 }
 
-static void an_interrupted_talk_resumes_at_its_stop(void **state)
+static void an_interrupted_talk_resumes_at_its_stop(void **)
 {
-    (void)state;
     struct lab *lab = open_system();
     for (int i = 0; i < 3; i++) {
         play(lab);
@@ -275,9 +269,8 @@ static void an_interrupted_talk_resumes_at_its_stop(void **state)
     kill_lab(lab);
 }
 
-static void undo_and_rewinding_keep_stops_in_step_with_commands(void **state)
+static void undo_and_rewinding_keep_stops_in_step_with_commands(void **)
 {
-    (void)state;
     struct lab *lab = open_system();
     play(lab);
     add_stop(lab, "first");
@@ -307,9 +300,8 @@ static void undo_and_rewinding_keep_stops_in_step_with_commands(void **state)
     kill_lab(lab);
 }
 
-static void stops_are_never_lost_silently(void **state)
+static void stops_are_never_lost_silently(void **)
 {
-    (void)state;
     struct lab *lab = open_system();
     play(lab);
     add_stop(lab, "first");

@@ -28,9 +28,8 @@ static struct lab *open_script(const char *script)
     return lab;
 }
 
-static void the_list_previews_a_world_and_one_click_runs_it(void **state)
+static void the_list_previews_a_world_and_one_click_runs_it(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
     type(lab, "s");
@@ -51,9 +50,8 @@ static void the_list_previews_a_world_and_one_click_runs_it(void **state)
     close_lab(lab);
 }
 
-static void an_empty_sandbox_says_what_to_press(void **state)
+static void an_empty_sandbox_says_what_to_press(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 23);
     type(lab, "s0");
     assert_shows(lab, "Press a to add");
@@ -63,9 +61,8 @@ static void an_empty_sandbox_says_what_to_press(void **state)
     close_lab(lab);
 }
 
-static void each_fault_key_has_its_command_and_its_recovery(void **state)
+static void each_fault_key_has_its_command_and_its_recovery(void **)
 {
-    (void)state;
     static const char *const rows[][3] = {
         {"p", "power-cut r1", "power-on r1"},
         {"x", "kill cache", "start cache"},
@@ -105,9 +102,8 @@ static void each_fault_key_has_its_command_and_its_recovery(void **state)
     close_lab(lab);
 }
 
-static void a_click_selects_a_component_and_the_next_one_inspects_it(void **state)
+static void a_click_selects_a_component_and_the_next_one_inspects_it(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP);
     page_click_on(lab, "users ─");
     assert_string_equal(lab->model.selected, "users");
@@ -116,9 +112,8 @@ static void a_click_selects_a_component_and_the_next_one_inspects_it(void **stat
     close_lab(lab);
 }
 
-static void events_report_when_requests_fail_and_recover(void **state)
+static void events_report_when_requests_fail_and_recover(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP "at 2s kill web\nat 4s start web\n");
     page_resize(lab, 120, 50); /* The events need room below the picture. */
     command(lab, "run 3s");
@@ -134,9 +129,8 @@ static void events_report_when_requests_fail_and_recover(void **state)
     close_lab(lab);
 }
 
-static void a_saturated_resource_is_named_and_is_an_event(void **state)
+static void a_saturated_resource_is_named_and_is_an_event(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP "set web maxThreads=2 external=100ms\n");
     page_resize(lab, 120, 50);
     command(lab, "run 5s");
@@ -147,9 +141,8 @@ static void a_saturated_resource_is_named_and_is_an_event(void **state)
     close_lab(lab);
 }
 
-static void watched_metrics_are_visible_at_every_size(void **state)
+static void watched_metrics_are_visible_at_every_size(void **)
 {
-    (void)state;
     static const int sizes[][2] = {{80, 23}, {100, 32}, {120, 40}, {200, 60}};
     struct lab *lab = open_script(SHOP REPLICA "watch users.acked users.sent\n");
     command(lab, "run 2005ms");
@@ -162,9 +155,8 @@ static void watched_metrics_are_visible_at_every_size(void **state)
     close_lab(lab);
 }
 
-static void the_event_log_rewinds_and_switches_branches(void **state)
+static void the_event_log_rewinds_and_switches_branches(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP "at 2s pause cache\nat 3s resume cache\n");
     command(lab, "run 6s");
     command(lab, "kill web");
@@ -186,9 +178,8 @@ static void the_event_log_rewinds_and_switches_branches(void **state)
     close_lab(lab);
 }
 
-static void the_right_arrow_skips_ahead_and_keeps_playing(void **state)
+static void the_right_arrow_skips_ahead_and_keeps_playing(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP);
     press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_RIGHT);
@@ -202,9 +193,8 @@ static void the_right_arrow_skips_ahead_and_keeps_playing(void **state)
     close_lab(lab);
 }
 
-static void a_copied_link_replays_the_run(void **state)
+static void a_copied_link_replays_the_run(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP), *other = open_lab(LANGUAGE_EN);
     command(lab, "run 1s");
     type(lab, "x");
@@ -219,9 +209,8 @@ static void a_copied_link_replays_the_run(void **state)
     close_lab(other);
 }
 
-static void the_sandbox_keeps_a_lessons_suggestions_and_returns_to_it(void **state)
+static void the_sandbox_keeps_a_lessons_suggestions_and_returns_to_it(void **)
 {
-    (void)state;
     struct panel_row rows[PANEL_MAX];
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     page_open_lesson(lab, 1);
@@ -238,9 +227,8 @@ static void the_sandbox_keeps_a_lessons_suggestions_and_returns_to_it(void **sta
     close_lab(lab);
 }
 
-static void a_locked_database_is_explained(void **state)
+static void a_locked_database_is_explained(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/shop.lab"));
     command(lab, "run 1s");
@@ -252,9 +240,8 @@ static void a_locked_database_is_explained(void **state)
     close_lab(lab);
 }
 
-static void no_text_is_truncated_at_any_size(void **state)
+static void no_text_is_truncated_at_any_size(void **)
 {
-    (void)state;
     static const char *const steps[] = {
         "run 3s", "kill web", "run 3s", "variant a", "variant b start web", "run 2s"};
     struct lab *lab = open_script(SHOP REPLICA "watch users.last_latency_p99 cache.keys\n");
@@ -284,9 +271,8 @@ static void no_text_is_truncated_at_any_size(void **state)
     close_lab(lab);
 }
 
-static void a_drag_stays_on_the_card_where_it_began(void **state)
+static void a_drag_stays_on_the_card_where_it_began(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP);
     command(lab, "run 10s");
     const int left = page_find(lab, "Failed requests").column + 12;
@@ -312,9 +298,8 @@ static void a_drag_stays_on_the_card_where_it_began(void **state)
     close_lab(lab);
 }
 
-static void a_message_does_not_move_the_diagram(void **state)
+static void a_message_does_not_move_the_diagram(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP REPLICA);
     command(lab, "run 1s");
     for (int rows = 24; rows <= 44; rows++) {

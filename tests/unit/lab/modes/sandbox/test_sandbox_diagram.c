@@ -108,9 +108,8 @@ static void check_world(const char *name, enum language language)
     close_lab(lab);
 }
 
-static void no_power_cut_moves_or_hides_a_box_of_a_built_in_world(void **state)
+static void no_power_cut_moves_or_hides_a_box_of_a_built_in_world(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct sandbox *sandbox = sandbox_of(&lab->model);
     sandbox_read(sandbox);
@@ -120,7 +119,7 @@ static void no_power_cut_moves_or_hides_a_box_of_a_built_in_world(void **state)
     close_lab(lab);
 }
 
-static void a_chat_on_shared_hosts_shows_each_program_and_host(void **state)
+static void a_chat_on_shared_hosts_shows_each_program_and_host(void **)
 {
     static const char script[] =
         "machine phones\nmachine host-1\nmachine host-2\nmachine host-3\n"
@@ -136,7 +135,6 @@ static void a_chat_on_shared_hosts_shows_each_program_and_host(void **state)
         {"cache", "Redis", "host-1"},    {"copy", "copy", "host-2"},
         {"db", "MySQL", "host-3"},       {"s1", "Sentinel", "host-1"},
         {"prom", "Prometheus", "host-3"}};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     assert_true(model_open_script(&lab->model, "chat.lab", script, sizeof script - 1));
     model_show(&lab->model, PLACE_WORLD);
@@ -158,9 +156,8 @@ static void a_chat_on_shared_hosts_shows_each_program_and_host(void **state)
     close_lab(lab);
 }
 
-static void the_largest_system_leaves_a_blank_row_at_80x24(void **state)
+static void the_largest_system_leaves_a_blank_row_at_80x24(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = page_open(language, 80, 24);
         assert_true(open_item(&lab->model, "spring-chat", 0));

@@ -47,9 +47,8 @@ static int collect_fault_results(struct lab *lab, struct fault_result results[2]
                                         model->news_count, NULL);
 }
 
-static void each_fault_has_its_own_result(void **state)
+static void each_fault_has_its_own_result(void **)
 {
-    (void)state;
     struct fault_result results[2];
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 4s;start cache;run 1s");
@@ -77,9 +76,8 @@ static void each_fault_has_its_own_result(void **state)
     close_lab(lab);
 }
 
-static void the_next_fault_keeps_the_figures_that_were_shown(void **state)
+static void the_next_fault_keeps_the_figures_that_were_shown(void **)
 {
-    (void)state;
     struct fault_result shown[2], results[2];
     struct lab *lab = open_script(TWO_SERVERS);
     run_commands(lab, "run 3s;fail-answers one 80%;run 4290ms");
@@ -91,9 +89,8 @@ static void the_next_fault_keeps_the_figures_that_were_shown(void **state)
     close_lab(lab);
 }
 
-static void a_result_follows_rewind_and_undo(void **state)
+static void a_result_follows_rewind_and_undo(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;run 8s;power-cut r1;run 2s");
     assert_shows(lab, "(previous: 301 lost");
@@ -110,9 +107,8 @@ static void a_result_follows_rewind_and_undo(void **state)
     close_lab(lab);
 }
 
-static void faults_share_a_result_only_while_clients_are_affected(void **state)
+static void faults_share_a_result_only_while_clients_are_affected(void **)
 {
-    (void)state;
     struct lab *lab = open_script(TWO_SERVERS);
     run_commands(lab, "run 3s;kill one;run 20s");
     assert_shows(lab, "Since kill -9: no impact on users.");
@@ -125,9 +121,8 @@ static void faults_share_a_result_only_while_clients_are_affected(void **state)
     close_lab(lab);
 }
 
-static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
+static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **)
 {
-    (void)state;
     struct fault_result results[2];
     struct lab *lab =
         open_script(ORDERS "machine r2\nadd store copy on r2 replicaof=cache save=\"\" "
@@ -141,9 +136,8 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
     close_lab(lab);
 }
 
-static void the_caption_the_cards_and_the_downtime_agree(void **state)
+static void the_caption_the_cards_and_the_downtime_agree(void **)
 {
-    (void)state;
     static const struct {
         const char *world, *commands, *shown[3], *hidden;
     } rows[] = {{"chat",
@@ -223,9 +217,8 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
     }
 }
 
-static void a_balancer_without_ports_is_the_cause(void **state)
+static void a_balancer_without_ports_is_the_cause(void **)
 {
-    (void)state;
     struct lab *lab = open_script(
         "machine u\nmachine e ip_local_port_range=\"40000 40099\"\nmachine a\n"
         "add server chat on a websocket=yes\nadd balancer lb on e to=chat check=no\n"
@@ -236,9 +229,8 @@ static void a_balancer_without_ports_is_the_cause(void **state)
     close_lab(lab);
 }
 
-static void an_overload_is_not_blamed_on_the_client(void **state)
+static void an_overload_is_not_blamed_on_the_client(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"set users keepalive=no rate=1000/s;run 30s", "web's CPU is saturated."},
         {"set users rate=2000/s;run 30s", "web's CPU is saturated."}};
@@ -258,9 +250,8 @@ static void an_overload_is_not_blamed_on_the_client(void **state)
     }
 }
 
-static void a_returning_host_raises_no_false_alarm(void **state)
+static void a_returning_host_raises_no_false_alarm(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/spring-chat.lab"));
     model_show(&lab->model, PLACE_WORLD);
@@ -273,9 +264,8 @@ static void a_returning_host_raises_no_false_alarm(void **state)
     close_lab(lab);
 }
 
-static void a_small_screen_shows_a_firing_alert(void **state)
+static void a_small_screen_shows_a_firing_alert(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/spring-chat.lab"));
     model_show(&lab->model, PLACE_WORLD);
@@ -284,9 +274,8 @@ static void a_small_screen_shows_a_firing_alert(void **state)
     close_lab(lab);
 }
 
-static void a_backlog_outlives_the_first_node_of_a_quorum_queue(void **state)
+static void a_backlog_outlives_the_first_node_of_a_quorum_queue(void **)
 {
-    (void)state;
     struct lab *lab = open_script(
         "machine u\nmachine w\nmachine a\nmachine b\nmachine c\nadd rabbitmq q1 on a type=quorum\n"
         "add rabbitmq q2 on b join=q1\nadd rabbitmq q3 on c join=q1\n"
@@ -303,9 +292,8 @@ static void a_backlog_outlives_the_first_node_of_a_quorum_queue(void **state)
     close_lab(lab);
 }
 
-static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
+static void repeated_events_collapse_and_do_not_displace_a_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;set cache save=\"1 1\";run 200s");
     assert_int_equal(lab->model.news_count, NEWS_KEPT);
@@ -315,9 +303,8 @@ static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
     close_lab(lab);
 }
 
-static void a_metric_that_repeats_the_status_bar_appears_only_on_request(void **state)
+static void a_metric_that_repeats_the_status_bar_appears_only_on_request(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS "watch orders.throughput cache.used_memory\n");
     run_commands(lab, "run 2s");
     assert_hides(lab, "orders: throughput");
@@ -343,9 +330,8 @@ static bool has_label(const struct metric_name *metric, enum language language)
     return append_metric_label(&TEXT(label), &snapshot, metric, language);
 }
 
-static void every_built_in_watch_has_a_label(void **state)
+static void every_built_in_watch_has_a_label(void **)
 {
-    (void)state;
     glob_t files;
     unsigned checked = 0;
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/worlds/*.lab", 0, NULL, &files), 0);
@@ -392,9 +378,8 @@ static int count_words(struct lab *lab, bool in_picture)
     return count;
 }
 
-static void the_first_screen_is_short_and_has_no_identifiers(void **state)
+static void the_first_screen_is_short_and_has_no_identifiers(void **)
 {
-    (void)state;
     static const char *const files[] = {OUTAGE_SOURCE_DIR "/worlds/one-redis.lab",
                                         OUTAGE_SOURCE_DIR "/worlds/two-web.lab",
                                         OUTAGE_SOURCE_DIR "/worlds/chat.lab"};
@@ -412,9 +397,8 @@ static void the_first_screen_is_short_and_has_no_identifiers(void **state)
     }
 }
 
-static void the_limit_is_on_the_key_line_and_the_other_tools_are_in_the_help(void **state)
+static void the_limit_is_on_the_key_line_and_the_other_tools_are_in_the_help(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     for (int columns = 80; columns <= 120; columns += 20)
         for (enum language language = 0; language < LANGUAGES; language++) {

@@ -40,9 +40,8 @@ static void assert_shows_count(struct lab *lab, const char *before, int64_t coun
     assert_shows(lab, expected);
 }
 
-static void a_snapshot_saves_the_writes_before_it(void **state)
+static void a_snapshot_saves_the_writes_before_it(void **)
 {
-    (void)state;
     struct lab *lab = open_with_one_redis();
     run_for(lab, 1);
     assert_shows_count(lab, "│ ", read_figure(lab, "cache.at_risk_power"),
@@ -70,9 +69,8 @@ static void a_snapshot_saves_the_writes_before_it(void **state)
     close_lab(lab);
 }
 
-static void a_replica_lags_and_takes_over(void **state)
+static void a_replica_lags_and_takes_over(void **)
 {
-    (void)state;
     struct lab *lab = open_with_one_redis();
     menu_run(lab, "a", "Redis Sentinel");
     run_for(lab, 8);
@@ -98,9 +96,8 @@ static void a_replica_lags_and_takes_over(void **state)
     close_lab(lab);
 }
 
-static void the_picture_stands_below_the_diagram_or_replaces_it(void **state)
+static void the_picture_stands_below_the_diagram_or_replaces_it(void **)
 {
-    (void)state;
     struct lab *lab = open_with_one_redis();
     assert_shows(lab, "Redis memory");
     assert_hides(lab, "→ cache");
@@ -120,9 +117,8 @@ static void the_picture_stands_below_the_diagram_or_replaces_it(void **state)
     close_lab(lab);
 }
 
-static void each_variant_has_its_own_picture(void **state)
+static void each_variant_has_its_own_picture(void **)
 {
-    (void)state;
     struct lab *lab = open_with_one_redis();
     type(lab, "bd");
     menu_run(lab, "e", "Persistence");

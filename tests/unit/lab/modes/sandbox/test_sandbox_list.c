@@ -5,9 +5,8 @@
 #include "lab/app/commands/command.h"
 #include "lab/modes/sandbox/list/screen.h"
 
-static void every_world_has_a_topic_and_a_korean_title(void **state)
+static void every_world_has_a_topic_and_a_korean_title(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     type(lab, "s");
     struct sandbox *sandbox = sandbox_of(&lab->model);
@@ -31,9 +30,8 @@ static void every_world_has_a_topic_and_a_korean_title(void **state)
     close_lab(lab);
 }
 
-static void a_click_opens_a_listed_world(void **state)
+static void a_click_opens_a_listed_world(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "s");
     press(lab, KEY_CODE_END);
@@ -44,9 +42,8 @@ static void a_click_opens_a_listed_world(void **state)
     close_lab(lab);
 }
 
-static void the_learners_systems_come_first_and_move_no_key(void **state)
+static void the_learners_systems_come_first_and_move_no_key(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     type(lab, "s");
     struct sandbox *sandbox = sandbox_of(&lab->model);
@@ -64,9 +61,8 @@ static void the_learners_systems_come_first_and_move_no_key(void **state)
 
 /* The difference between the variants is the point of these worlds, so it must be on the screen.
  * The summary comes first, and may leave no room for the watched metric. */
-static void a_small_screen_shows_the_first_watched_metric(void **state)
+static void a_small_screen_shows_the_first_watched_metric(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"db-connect", "typical p99"},
                                            {"gap-lock", "sign-up: deadlocks"},
                                            {"likes", "likes: sum"},

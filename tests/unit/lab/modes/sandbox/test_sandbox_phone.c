@@ -91,9 +91,8 @@ static struct lab *build_web_server(void)
     return lab;
 }
 
-static void a_components_menu_breaks_recovers_and_removes_it(void **state)
+static void a_components_menu_breaks_recovers_and_removes_it(void **)
 {
-    (void)state;
     struct lab *lab = build_web_server();
     tap_component(lab, "web");
     assert_hides(lab, "Recover");
@@ -119,9 +118,8 @@ static void a_components_menu_breaks_recovers_and_removes_it(void **state)
     close_lab(lab);
 }
 
-static void a_change_shows_its_cost_before_it_runs(void **state)
+static void a_change_shows_its_cost_before_it_runs(void **)
 {
-    (void)state;
     struct lab *lab = build_web_server();
     const struct look *look = &lab->model.look;
     tap_component(lab, "web");
@@ -136,13 +134,12 @@ static void a_change_shows_its_cost_before_it_runs(void **state)
     close_lab(lab);
 }
 
-static void the_screens_of_the_menu_fit(void **state)
+static void the_screens_of_the_menu_fit(void **)
 {
     static const char *const rows[][2] = {{"traffic", "menu"},
                                           {"event log", "events"},
                                           {"save", "menu"},
                                           {"find the limit", "limit"}};
-    (void)state;
     struct lab *lab = build_web_server();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         tap_text(lab, "Menu");
@@ -164,9 +161,8 @@ static void the_screens_of_the_menu_fit(void **state)
     close_lab(lab);
 }
 
-static void the_search_for_the_limit_fits(void **state)
+static void the_search_for_the_limit_fits(void **)
 {
-    (void)state;
     struct lab *lab = build_web_server();
     type(lab, ":set web service=8ms");
     press(lab, KEY_CODE_ENTER);
@@ -184,13 +180,12 @@ static void the_search_for_the_limit_fits(void **state)
     close_lab(lab);
 }
 
-static void every_tabs_list_fits(void **state)
+static void every_tabs_list_fits(void **)
 {
     static const char *const tabs[][2] = {{"Sandbox", "sandbox"},
                                           {"On call", "calls"},
                                           {"System design", "briefs"},
                                           {"Study group", "meeting"}};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, TALL_PHONE_ROWS);
     for (size_t i = 0; i < sizeof tabs / sizeof *tabs; i++) {
         tap_text(lab, "Menu");
@@ -204,9 +199,8 @@ static void every_tabs_list_fits(void **state)
     close_lab(lab);
 }
 
-static void the_ready_made_systems_and_their_menus_fit(void **state)
+static void the_ready_made_systems_and_their_menus_fit(void **)
 {
-    (void)state;
     for (int row = 1; row <= READY_MADE_SYSTEMS; row++) {
         struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, TALL_PHONE_ROWS);
         type(lab, "s");

@@ -24,9 +24,8 @@ static void run_command(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-static void the_inspector_compares_a_setting_with_its_preset(void **state)
+static void the_inspector_compares_a_setting_with_its_preset(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     run_command(lab, "set web keepalive_requests=7");
     type(lab, "i");
@@ -38,9 +37,8 @@ static void the_inspector_compares_a_setting_with_its_preset(void **state)
     close_lab(lab);
 }
 
-static void a_variant_label_leaves_out_what_the_jvm_chose(void **state)
+static void a_variant_label_leaves_out_what_the_jvm_chose(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, "b");
     run_command(lab, "b: set app-1 ram=1GiB");
@@ -52,9 +50,8 @@ static void a_variant_label_leaves_out_what_the_jvm_chose(void **state)
     close_lab(lab);
 }
 
-static void the_edit_menu_shows_the_timeout_that_is_in_effect(void **state)
+static void the_edit_menu_shows_the_timeout_that_is_in_effect(void **)
 {
-    (void)state;
     struct lab *lab = open_shop();
     type(lab, "e");
     assert_shows(lab, "Cache timeout         1 min");

@@ -351,9 +351,8 @@ static void strike(uint32_t nth)
     check_state();
 }
 
-static void the_screen_agrees_with_what_the_clients_received(void **state)
+static void the_screen_agrees_with_what_the_clients_received(void **)
 {
-    (void)state;
     const uint64_t count = read_option("OUTAGE_STATES", 5);
     uint32_t nth = 0;
     builder.seed = read_option("OUTAGE_FIRST_SEED", 1);

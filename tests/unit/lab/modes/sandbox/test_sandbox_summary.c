@@ -52,9 +52,8 @@ static void assert_plain_says(const struct lab *lab, const char *expected)
         fail_msg("`%s` is not in:\n%s", expected, lines);
 }
 
-static void lost_sessions_are_what_users_suffered(void **state)
+static void lost_sessions_are_what_users_suffered(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP "machine m\nadd mysql db on m\n"
                                        "set web calls=db calls_op=insert\n");
     run_commands(lab, "run 5s");
@@ -70,9 +69,8 @@ static void lost_sessions_are_what_users_suffered(void **state)
     close_lab(lab);
 }
 
-static void a_comparison_counts_from_the_split(void **state)
+static void a_comparison_counts_from_the_split(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;power-cut r1;run 2s;power-on r1;run 5s;"
                       "set cache appendonly=yes;run 2s");
@@ -107,9 +105,8 @@ static void a_comparison_counts_from_the_split(void **state)
     close_lab(lab);
 }
 
-static void a_loss_just_before_the_split_is_left_out(void **state)
+static void a_loss_just_before_the_split_is_left_out(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3205ms;kill cache;start cache;run 100ms;variant a;variant b;run 2s");
     assert_true(lab->model.look.status.impact.lost > 300);
@@ -118,9 +115,8 @@ static void a_loss_just_before_the_split_is_left_out(void **state)
     close_lab(lab);
 }
 
-static void the_variants_of_a_file_count_from_the_start(void **state)
+static void the_variants_of_a_file_count_from_the_start(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS "variant none\nvariant rdb set cache save=\"2 1\"\n"
                                          "variant always set cache appendonly=yes "
                                          "appendfsync=always\n"
@@ -138,9 +134,8 @@ static void the_variants_of_a_file_count_from_the_start(void **state)
 }
 
 /* "Another web server" replaces the client, whose own counters then start again. */
-static void a_replaced_client_neither_gains_nor_loses_failures(void **state)
+static void a_replaced_client_neither_gains_nor_loses_failures(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP);
     run_commands(lab, "run 3s;pause cache;run 3s;resume cache;run 5s");
     type(lab, "b");
@@ -164,9 +159,8 @@ static void a_replaced_client_neither_gains_nor_loses_failures(void **state)
     close_lab(lab);
 }
 
-static void the_most_harmful_difference_leads_and_its_cause_follows(void **state)
+static void the_most_harmful_difference_leads_and_its_cause_follows(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 1005ms;variant a;variant b set cache maxclients=5000;run 3s");
     assert_shows(lab, "So far, the change makes no real difference to users.");
@@ -179,9 +173,8 @@ static void the_most_harmful_difference_leads_and_its_cause_follows(void **state
     close_lab(lab);
 }
 
-static void the_caption_says_why_sentinel_was_not_enough(void **state)
+static void the_caption_says_why_sentinel_was_not_enough(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP "set web redis_client=lettuce\n");
     run_commands(lab, "run 2s");
     type(lab, "b");
@@ -195,9 +188,8 @@ static void the_caption_says_why_sentinel_was_not_enough(void **state)
     close_lab(lab);
 }
 
-static void an_open_guess_hides_the_summary(void **state)
+static void an_open_guess_hides_the_summary(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     session_hide(lab->model.session, (const char *const[]){"orders.lost", NULL});
     run_commands(lab, "run 1005ms;variant a;variant b kill cache;run 1s");
@@ -207,9 +199,8 @@ static void an_open_guess_hides_the_summary(void **state)
     close_lab(lab);
 }
 
-static void a_card_shows_the_backlog(void **state)
+static void a_card_shows_the_backlog(void **)
 {
-    (void)state;
     struct lab *lab = open_script("seed 1\nmachine u\nmachine a\nmachine q\nmachine w\n"
                                   "add rabbitmq mq on q\nadd server web on a publish=mq\n"
                                   "add worker mail on w from=mq\n"
@@ -222,9 +213,8 @@ static void a_card_shows_the_backlog(void **state)
     close_lab(lab);
 }
 
-static void a_comparison_says_why_data_was_lost(void **state)
+static void a_comparison_says_why_data_was_lost(void **)
 {
-    (void)state;
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 2s");
     type(lab, "b");
@@ -233,9 +223,8 @@ static void a_comparison_says_why_data_was_lost(void **state)
     close_lab(lab);
 }
 
-static void recovering_a_healthy_component_names_the_broken_one(void **state)
+static void recovering_a_healthy_component_names_the_broken_one(void **)
 {
-    (void)state;
     struct lab *lab = open_script(SHOP);
     run_commands(lab, "run 1s;kill web");
     text_add(&TEXT(lab->model.selected), "cache");

@@ -28,9 +28,8 @@ static void run_command(struct lab *lab, const char *line)
     finish_background_work(lab);
 }
 
-static void a_system_runs_when_it_opens_except_in_plain_mode(void **state)
+static void a_system_runs_when_it_opens_except_in_plain_mode(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("two-web");
     assert_true(lab->model.drive.playing);
     lab->model.slices = false;
@@ -39,9 +38,8 @@ static void a_system_runs_when_it_opens_except_in_plain_mode(void **state)
     close_lab(lab);
 }
 
-static void the_redis_box_shows_its_persistence(void **state)
+static void the_redis_box_shows_its_persistence(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("one-redis");
     type(lab, "d");
     assert_shows(lab, "  RDB  ");
@@ -52,9 +50,8 @@ static void the_redis_box_shows_its_persistence(void **state)
     close_lab(lab);
 }
 
-static void a_failover_moves_the_role_and_names_the_dead_target(void **state)
+static void a_failover_moves_the_role_and_names_the_dead_target(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("redis-sentinel");
     run_command(lab, "run 6s");
     assert_true(page_find(lab, "3 Sentinels").row > page_find(lab, "Inside red").row);
@@ -77,9 +74,8 @@ static struct lab *open_sandbox_from_experiment(struct explore_request request)
     return lab;
 }
 
-static void the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault(void **state)
+static void the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault(void **)
 {
-    (void)state;
     const char *changes[] = {"2@5s", "second@15s"};
     struct lab *lab = open_sandbox_from_experiment(
         (struct explore_request){"spof", .arguments = changes, .argument_count = 2});
@@ -92,9 +88,8 @@ static void the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault(void
     close_lab(lab);
 }
 
-static void spof_marks_follow_an_edit_but_not_a_fault(void **state)
+static void spof_marks_follow_an_edit_but_not_a_fault(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("two-web");
     run_command(lab, "set users rate=20/s");
     type(lab, "!");
@@ -113,9 +108,8 @@ static void spof_marks_follow_an_edit_but_not_a_fault(void **state)
 }
 
 /* The main loop does background work only while the model asks for frames. */
-static void the_searches_finish_while_the_clock_is_paused(void **state)
+static void the_searches_finish_while_the_clock_is_paused(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("one-web");
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
@@ -130,9 +124,8 @@ static void the_searches_finish_while_the_clock_is_paused(void **state)
     close_lab(lab);
 }
 
-static void an_experiment_keeps_its_picture_until_a_component_is_added(void **state)
+static void an_experiment_keeps_its_picture_until_a_component_is_added(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
     assert_true(
@@ -156,9 +149,8 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
 }
 
 /* The system also writes sessions, which the experiment's charts leave out. */
-static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(void **state)
+static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
     assert_true(
@@ -187,9 +179,8 @@ static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(voi
     close_lab(lab);
 }
 
-static void a_host_boots_and_its_server_starts_while_the_fault_stays_in_view(void **state)
+static void a_host_boots_and_its_server_starts_while_the_fault_stays_in_view(void **)
 {
-    (void)state;
     struct lab *lab = open_system_by_name("two-web");
     run_command(lab, "set users rate=5/s");
     run_command(lab, "machine spare-1 boot=5s");
@@ -209,9 +200,8 @@ static void a_host_boots_and_its_server_starts_while_the_fault_stays_in_view(voi
 }
 
 /* In the sandbox, a picture must be drawn without its lesson's question. */
-static void every_lesson_draws_its_picture_in_the_sandbox(void **state)
+static void every_lesson_draws_its_picture_in_the_sandbox(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
     uint32_t pictures = 0;
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
@@ -227,9 +217,8 @@ static void every_lesson_draws_its_picture_in_the_sandbox(void **state)
     close_lab(lab);
 }
 
-static void escape_returns_to_the_row_of_the_list(void **state)
+static void escape_returns_to_the_row_of_the_list(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "s4");
     assert_shows(lab, "two-web.lab");

@@ -73,9 +73,8 @@ static void edit(struct lab *lab, const char *name, const char *setting, const c
     assert_int_equal(lab->model.screen, PLACE_WORLD);
 }
 
-static void fourteen_keys_build_the_service_and_select_redis(void **state)
+static void fourteen_keys_build_the_service_and_select_redis(void **)
 {
-    (void)state;
     assert_int_equal(strlen(SERVICE_KEYS), 14);
     for (int columns = 40; columns <= 80; columns += 40) {
         struct lab *lab = build(SERVICE_KEYS, columns);
@@ -91,11 +90,10 @@ static void fourteen_keys_build_the_service_and_select_redis(void **state)
     }
 }
 
-static void the_list_and_the_prompt_have_the_service_too(void **state)
+static void the_list_and_the_prompt_have_the_service_too(void **)
 {
     static const char *const lines[] = {"add web",   "add nginx", "add sessions",
                                         "add mysql", "add cache", "add second-server"};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     type(lab, "sb ");
     assert_true(has_setting(lab, "web", "sessions", "redis"));
@@ -111,9 +109,8 @@ static void the_list_and_the_prompt_have_the_service_too(void **state)
     close_lab(lab);
 }
 
-static void the_edit_menu_changes_the_program_the_sessions_and_the_users(void **state)
+static void the_edit_menu_changes_the_program_the_sessions_and_the_users(void **)
 {
-    (void)state;
     struct lab *lab = build(SERVICE_KEYS, 80);
     select_part(lab, "lb");
     press_keys(lab, "a4\n");
@@ -137,10 +134,9 @@ static void the_edit_menu_changes_the_program_the_sessions_and_the_users(void **
     close_lab(lab);
 }
 
-static void a_broker_joins_a_chat(void **state)
+static void a_broker_joins_a_chat(void **)
 {
     static const char *const brokers[] = {"Kafka", "RabbitMQ", "Quorum queue"};
-    (void)state;
     for (size_t i = 0; i < sizeof brokers / sizeof *brokers; i++) {
         struct lab *lab = build("a5\n", 80);
         run_command(lab, "add second-server");
@@ -157,10 +153,9 @@ static void a_broker_joins_a_chat(void **state)
 }
 
 /* A new client is a workload of its own, so the row has to announce it. */
-static void a_row_names_the_client_that_it_brings(void **state)
+static void a_row_names_the_client_that_it_brings(void **)
 {
     static const char *const systems[] = {"add chat", "add web", "add rabbitmq", "add cache"};
-    (void)state;
     for (size_t i = 0; i < sizeof systems / sizeof *systems; i++) {
         struct lab *lab = build("", 80);
         run_command(lab, systems[i]);

@@ -22,7 +22,7 @@
     "at 5s mark sale-starts\nat 15.5s power-cut redis-1\nat 18s power-on redis-1\nrun 25s\n"
 #define FLASH_SALE_STOPS                                                                           \
     "at 5s say \"The sale starts.\" select=orders\n"                                               \
-    "rdb: at 15s say \"Watch the snapshot.\" ko=\"스냅샷을 보세요.\" select=cache\n"        \
+    "rdb: at 15s say \"Watch the snapshot.\" ko=\"스냅샷을 보세요.\" select=cache\n"               \
     "at 17s say \"The power is off.\"\n"
 #define SMALL_SYSTEM                                                                               \
     "machine app-1\nmachine redis-1\nadd store cache on redis-1\n"                                 \
@@ -56,9 +56,8 @@ static void type_and_wait(struct lab *lab, const char *keys)
     wait_for_stop(lab);
 }
 
-static void say_lines_alone_turn_a_file_into_a_talk(void **state)
+static void say_lines_alone_turn_a_file_into_a_talk(void **)
 {
-    (void)state;
     struct lab *lab = open_talk(FLASH_SALE FLASH_SALE_STOPS);
     assert_shows(lab, "The sale starts.");
     assert_shows(lab, "stop 1 of 3");
@@ -92,9 +91,8 @@ static void say_lines_alone_turn_a_file_into_a_talk(void **state)
     close_lab(lab);
 }
 
-static void going_back_and_free_play_keep_the_figures(void **state)
+static void going_back_and_free_play_keep_the_figures(void **)
 {
-    (void)state;
     struct lab *lab = open_talk(SMALL_SYSTEM "say \"Start\"\nrun 3s\nsay \"Before\"\nkill cache\n"
                                              "say \"After\"\nrun 10min\nsay \"Later\"\n");
     uint64_t digests[4];
@@ -144,9 +142,8 @@ static void a_stop_that_names_nothing_keeps_the_earlier_choice_when_reached_back
     close_lab(lab);
 }
 
-static void a_sentence_stays_text(void **state)
+static void a_sentence_stays_text(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {"\"a \\\"b\\\" \\\\ # $HOME; {0} {a,b} %s%n\"", "a \"b\" \\ # $HOME; {0} {a,b} %s%n"},
         {"\"**bold** `code` <b>&amp; 한국어\"", "**bold** `code` <b>&amp; 한국어"},
@@ -177,9 +174,8 @@ static void assert_refused(struct lab *lab, const char *script, const char *reas
         fail_msg("%s", lab->model.message);
 }
 
-static void limits_are_refused(void **state)
+static void limits_are_refused(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     char script[1024] = "";
     text_printf(&TEXT(script), "say %0*d\n", STOP_CHARACTERS_MAX + 1, 0);
@@ -211,9 +207,8 @@ static void assert_stop_fits(struct lab *lab)
     }
 }
 
-static void the_examples_fit_every_screen_and_play_by_taps(void **state)
+static void the_examples_fit_every_screen_and_play_by_taps(void **)
 {
-    (void)state;
     static const char *const names[] = {"talk-persistence", "talk-spof"};
     for (int i = 0; i < 2; i++) {
         struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
@@ -239,9 +234,8 @@ static void assert_prints(const char *arguments, const char *input, const char *
             fail_msg("`%s` is missing from:\n%s", *texts, output);
 }
 
-static void the_printed_stops_have_the_figures_of_the_handout(void **state)
+static void the_printed_stops_have_the_figures_of_the_handout(void **)
 {
-    (void)state;
     struct lab *lab = open_talk(
         "machine app-1\nmachine redis-1\nadd store cache on redis-1\n"
         "add client orders on app-1 to=cache op=get rate=10/s timeout=3s\n"
@@ -267,9 +261,8 @@ static void the_printed_stops_have_the_figures_of_the_handout(void **state)
     close_lab(lab);
 }
 
-static void opening_a_talk_reports_a_mistyped_component(void **state)
+static void opening_a_talk_reports_a_mistyped_component(void **)
 {
-    (void)state;
     struct lab *lab =
         open_talk(SMALL_SYSTEM "at 1s say a\nat 2s add store late on redis-1 port=6380\n"
                                "at 3s say b select=late\nat 4s say c select=cash\n");
@@ -277,9 +270,8 @@ static void opening_a_talk_reports_a_mistyped_component(void **state)
     close_lab(lab);
 }
 
-static void a_talk_is_also_printed(void **state)
+static void a_talk_is_also_printed(void **)
 {
-    (void)state;
     assert_prints("run -", SMALL_SYSTEM "at 2s say Second\nat 1s say First\nrun 3s\n",
                   (const char *[]){"00:01.0  First\n00:02.0  Second\n", NULL});
     assert_prints(

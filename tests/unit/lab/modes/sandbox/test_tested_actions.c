@@ -52,7 +52,7 @@ static unsigned finish_search(struct lab *lab)
     return slices;
 }
 
-static void an_offered_action_restores_the_service(void **state)
+static void an_offered_action_restores_the_service(void **)
 {
     static const struct {
         const char *script, *fault, *label, *line;
@@ -73,7 +73,6 @@ static void an_offered_action_restores_the_service(void **state)
          "Kill the blocking session", "pg_terminate_backend"},
         {TWO_SERVERS "add balancer lb on e program=nginx to=web,web-2\n" USERS "to=lb\n",
          "pause web;run 3s", " out of rotation", "set lb down=web"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_system(cases[i].script, cases[i].fault);
         assert_null(action_search_get_offer(&lab->model));
@@ -95,7 +94,7 @@ static void an_offered_action_restores_the_service(void **state)
     }
 }
 
-static void an_action_that_does_not_help_is_not_offered(void **state)
+static void an_action_that_does_not_help_is_not_offered(void **)
 {
     static const char *const cases[][2] = {
         /* No restart brings Redis back. */
@@ -108,7 +107,6 @@ static void an_action_that_does_not_help_is_not_offered(void **state)
         {TWO_SERVERS "add balancer lb on e to=web,web-2\n" USERS "to=lb\n", "kill web;run 15s"},
         /* The master is about to return. */
         {REDIS_APP, "pause cache for 200ms"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_system(cases[i][0], cases[i][1]);
         assert_true(finish_search(lab) > 0);
@@ -119,9 +117,8 @@ static void an_action_that_does_not_help_is_not_offered(void **state)
     }
 }
 
-static void only_a_new_situation_costs_work(void **state)
+static void only_a_new_situation_costs_work(void **)
 {
-    (void)state;
     struct lab *lab = open_system(REDIS_APP, "");
     assert_int_equal(finish_search(lab), 0);
 
@@ -140,9 +137,8 @@ static void only_a_new_situation_costs_work(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_the_button_and_undo_takes_it_back(void **state)
+static void a_phone_has_the_button_and_undo_takes_it_back(void **)
 {
-    (void)state;
     struct lab *lab = open_system(REDIS_APP, "power-cut r;run 10s");
     finish_search(lab);
     page_resize(lab, 40, 33);

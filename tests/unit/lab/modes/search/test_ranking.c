@@ -94,19 +94,17 @@ static const char *grade_answer(struct model *model, const char *ids, const char
     return grade_results(model, ids, question, is_row_of_answer);
 }
 
-static void only_known_questions_miss_their_topic_or_answer(void **state)
+static void only_known_questions_miss_their_topic_or_answer(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     misses_assert_known(&lab->model, "questions", grade_topic);
     misses_assert_known(&lab->model, "answers", grade_answer);
     close_lab(lab);
 }
 
-static void every_answer_is_found_by_its_own_question(void **state)
+static void every_answer_is_found_by_its_own_question(void **)
 {
     static struct found all;
-    (void)state;
 
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
@@ -120,7 +118,7 @@ static void every_answer_is_found_by_its_own_question(void **state)
     }
 }
 
-static void a_question_that_has_an_answer_finds_it_first(void **state)
+static void a_question_that_has_an_answer_finds_it_first(void **)
 {
     static const char *const cases[][2] = {
         {"how long does a Redis restart take with 8 GB", "size"},
@@ -140,7 +138,6 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
         {"Why separate connection servers from message servers?", "split"},
         {"Sentinel or Cluster?", "cluster"},
     };
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     unsigned mismatches = 0;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -158,13 +155,12 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
     close_lab(lab);
 }
 
-static void search_and_the_planner_agree(void **state)
+static void search_and_the_planner_agree(void **)
 {
     static const char *const questions[] = {"Does MySQL lose data when it crashes?",
                                             "Why does Kafka lose messages when a broker dies?",
                                             "Does PostgreSQL lose data when it crashes?",
                                             "마이에스큐엘은 정전되면 데이터가 유실되나요?"};
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof questions / sizeof *questions; i++) {
         const struct search_candidates offered = search_find_candidates(&lab->model, questions[i]);
@@ -177,9 +173,8 @@ static void search_and_the_planner_agree(void **state)
     close_lab(lab);
 }
 
-static void the_preview_is_the_conclusion_that_matched(void **state)
+static void the_preview_is_the_conclusion_that_matched(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(search(&lab->model, "does a replica repeat a mistaken delete", &found));
     assert_contains(found.rows[0].words, "A replica repeats every write");
@@ -188,9 +183,8 @@ static void the_preview_is_the_conclusion_that_matched(void **state)
     close_lab(lab);
 }
 
-static void home_opens_all_questions(void **state)
+static void home_opens_all_questions(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     press(lab, KEY_CODE_END);
     press(lab, KEY_CODE_ENTER);

@@ -213,7 +213,7 @@ static void a_request_for_a_definition_is_recognized(void **state)
     }
 }
 
-static void cues_ignore_inflection_but_not_word_boundaries(void **state)
+static void cues_ignore_inflection_but_not_word_boundaries(void **)
 {
     static const struct {
         const char *question, *cues;
@@ -228,7 +228,6 @@ static void cues_ignore_inflection_but_not_word_boundaries(void **state)
                  {"레디스클러스터", "$redis+$cluster", 1},
                  {"Redis is slow", "$redis+restart, slow|fast", 4},
                  {"\xea\xb0", "$redis", 0}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct cue_text text;
         cues_read_question(&text, cases[i].question);

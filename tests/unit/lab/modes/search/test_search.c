@@ -9,9 +9,8 @@
 
 static struct found found;
 
-static void only_whole_words_match(void **state)
+static void only_whole_words_match(void **)
 {
-    (void)state;
     static const struct {
         const char *text, *phrase;
         unsigned count;
@@ -62,9 +61,8 @@ static uint32_t find_first_lesson(void)
     return UINT32_MAX;
 }
 
-static void common_terms_find_their_lesson_or_page(void **state)
+static void common_terms_find_their_lesson_or_page(void **)
 {
-    (void)state;
     static const struct {
         uint32_t lesson; /* The first lesson in the results, or 0 if a help page is expected. */
         const char *page, *terms;
@@ -127,9 +125,8 @@ static void common_terms_find_their_lesson_or_page(void **state)
     close_lab(lab);
 }
 
-static void a_topic_that_is_not_simulated_gets_a_note(void **state)
+static void a_topic_that_is_not_simulated_gets_a_note(void **)
 {
-    (void)state;
     static const char *const terms[] = {
         "Elasticsearch", "MongoDB replication", "grpc",      "CDN",    "DNS",
         "sagas",         "certificates",        "실행 계획", "Redlock"};
@@ -142,9 +139,8 @@ static void a_topic_that_is_not_simulated_gets_a_note(void **state)
     close_lab(lab);
 }
 
-static void a_question_leads_to_its_answer_or_scene(void **state)
+static void a_question_leads_to_its_answer_or_scene(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {"RDB or AOF against a power cut", "losing data?"},
         {"What do frequent snapshots cost?", "take a snapshot?"},
@@ -172,9 +168,8 @@ static void a_question_leads_to_its_answer_or_scene(void **state)
     close_lab(lab);
 }
 
-static void an_isolation_anomaly_leads_to_its_experiment(void **state)
+static void an_isolation_anomaly_leads_to_its_experiment(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {{"dirty read", "dirty-read"},
                                            {"read uncommitted", "dirty-read"},
                                            {"non-repeatable read", "non-repeatable-read"},
@@ -194,9 +189,8 @@ static void an_isolation_anomaly_leads_to_its_experiment(void **state)
     close_lab(lab);
 }
 
-static void the_terms_of_system_design_lead_to_a_world_or_a_lesson(void **state)
+static void the_terms_of_system_design_lead_to_a_world_or_a_lesson(void **)
 {
-    (void)state;
     static const struct {
         const char *terms[LANGUAGES], *world;
         uint32_t lesson;
@@ -229,9 +223,8 @@ static void submit_search(struct lab *lab, const char *query)
     press(lab, KEY_CODE_ENTER);
 }
 
-static void help_searches_for_a_word_without_a_page(void **state)
+static void help_searches_for_a_word_without_a_page(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
     type(lab, "s");
@@ -242,9 +235,8 @@ static void help_searches_for_a_word_without_a_page(void **state)
     close_lab(lab);
 }
 
-static void results_open_with_one_click(void **state)
+static void results_open_with_one_click(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     submit_search(lab, "appendonly");
     page_click_on(lab, "setting     appendonly");
@@ -266,9 +258,8 @@ static void results_open_with_one_click(void **state)
     close_lab(lab);
 }
 
-static void a_weak_match_is_only_related(void **state)
+static void a_weak_match_is_only_related(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct found *shown = found_of(&lab->model);
     submit_search(lab, "How do I secure a WebSocket connection?");
@@ -284,14 +275,13 @@ static void a_weak_match_is_only_related(void **state)
     close_lab(lab);
 }
 
-static void a_result_opens_at_its_passage_and_escape_returns(void **state)
+static void a_result_opens_at_its_passage_and_escape_returns(void **)
 {
     static const char *const cases[][2] = {
         {"MISCONF 에러로 Redis 쓰기가 전부 실패해요", "MISCONF"},
         {"My WebSocket behind nginx drops after exactly 60 seconds", "proxy_read_timeout"},
         {"B-tree", "B-tree"},
         {"eager loading", "FetchType.EAGER"}};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     for (size_t i = 0; i < 2 * (sizeof cases / sizeof *cases); i++) {
         page_resize(lab, i % 2 ? 40 : 80, i % 2 ? 33 : 24);
@@ -319,9 +309,8 @@ static void a_result_opens_at_its_passage_and_escape_returns(void **state)
     close_lab(lab);
 }
 
-static void an_answer_opens_at_the_note_that_matched(void **state)
+static void an_answer_opens_at_the_note_that_matched(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     submit_search(lab, "spring.task.execution.pool subscriptions");
     page_click_on(lab, "How many chat users");
@@ -333,10 +322,9 @@ static void an_answer_opens_at_the_note_that_matched(void **state)
     close_lab(lab);
 }
 
-static void the_browsers_back_returns_to_the_results(void **state)
+static void the_browsers_back_returns_to_the_results(void **)
 {
     char address[LINE_BYTES] = "";
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     submit_search(lab, "Is a replica a backup?");
     press(lab, KEY_CODE_DOWN);
@@ -349,9 +337,8 @@ static void the_browsers_back_returns_to_the_results(void **state)
     close_lab(lab);
 }
 
-static void nothing_is_cut(void **state)
+static void nothing_is_cut(void **)
 {
-    (void)state;
     static const int sizes[][2] = {{40, 33}, {57, 41}, {80, 23}, {103, 31}, {120, 40}, {200, 60}};
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab((enum language)language);

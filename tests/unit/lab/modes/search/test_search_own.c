@@ -66,9 +66,8 @@ static void help_finds_own_words_symptoms_and_questions(void **state)
     }
 }
 
-static void search_opens_an_own_experiment(void **state)
+static void search_opens_an_own_experiment(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     submit_words(lab, "/" INVOICE_QUESTION);
     assert_shows(lab, "The server is frozen.");
@@ -79,9 +78,8 @@ static void search_opens_an_own_experiment(void **state)
     close_lab(lab);
 }
 
-static void a_meeting_answers_with_an_own_experiment(void **state)
+static void a_meeting_answers_with_an_own_experiment(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "g");
     paste(lab, INVOICE_QUESTION);

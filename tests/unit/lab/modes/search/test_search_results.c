@@ -85,13 +85,12 @@ static void every_preview_is_a_whole_sentence(void **state)
     }
 }
 
-static void help_prints_a_preview_without_hidden_figures(void **state)
+static void help_prints_a_preview_without_hidden_figures(void **)
 {
     static const char *const cases[][2] = {
         {"Cannot assign requested address", "TIME_WAIT"},
         {"is HTTP stateless", "outage '#list=beliefs&step=stateless'"}};
     static char output[16384];
-    (void)state;
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         assert_true(help_search(cases[i][0], HELP_SEARCH_BEST, &TEXT_CLEARED(output), LANGUAGE_EN));

@@ -93,9 +93,8 @@ static void a_question_that_mentions_an_error_keeps_its_answer(void **state)
     }
 }
 
-static void a_symptom_needs_whole_words_in_order(void **state)
+static void a_symptom_needs_whole_words_in_order(void **)
 {
-    (void)state;
     assert_true(symptoms_match("other\nread * out", "READ timed out").score);
     assert_false(symptoms_match("read * out", "thread timed out").score);
     assert_false(symptoms_match("read * out", "read the output").score);
@@ -105,10 +104,9 @@ static void a_symptom_needs_whole_words_in_order(void **state)
     assert_false(symptoms_match_any("10:15:30.502 ERROR 1 --- Bean not found").score);
 }
 
-static void a_trace_is_reduced_to_all_its_exceptions(void **state)
+static void a_trace_is_reduced_to_all_its_exceptions(void **)
 {
     struct field query;
-    (void)state;
 
     symptoms_extract_query(&query, "10:15 ERROR failed\nx.OuterException: a\n\tat a.B.c(B.java:1)\n"
                                    "Caused by: x.MiddleError: b\nCaused by: x.MiddleError: b\n"
@@ -185,14 +183,13 @@ static const char *check_search_file(const char *content)
     return report;
 }
 
-static void the_built_in_files_have_no_mistake(void **state)
+static void the_built_in_files_have_no_mistake(void **)
 {
     char folder[CONTENT_PATH_BYTES];
     uint32_t counts[3];
     struct content *lists[] = {content_paths_list(SHELF_LESSONS, &counts[0]),
                                content_paths_list(SHELF_EXPERIMENTS, &counts[1]),
                                content_paths_list_drills(&counts[2])};
-    (void)state;
 
     assert_true(content_paths_home(SHELF_LESSONS, folder));
     assert_string_equal(check_search_file(folder), "");
@@ -211,7 +208,7 @@ static void write_search_file(const char *path, const char *text)
     fclose(file);
 }
 
-static void check_names_each_mistake(void **state)
+static void check_names_each_mistake(void **)
 {
     static const char *const cases[][2] = {
         {"- en: a\n- symptom: b\n", ":2: unknown key `symptom`"},
@@ -224,7 +221,6 @@ static void check_names_each_mistake(void **state)
         {"- table: queue/nope\n", "no table `queue/nope`"},
         {"- faq: nope\n", "no entry `nope`"}};
     char folder[] = "/tmp/outage-search-XXXXXX", world[64], path[64];
-    (void)state;
 
     assert_non_null(mkdtemp(folder));
     snprintf(world, sizeof world, "%s/world.lab", folder);

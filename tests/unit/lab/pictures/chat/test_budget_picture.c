@@ -6,9 +6,8 @@ static const char browsers[] =
     "add server chat on chat-1 stack=tomcat websocket=yes heap=384MiB initial_heap=heap\n"
     "add client crowd on users-1 to=chat op=ws connections=1000 send=0/s permessage-deflate=yes\n";
 
-static void compression_takes_ram_from_the_heap(void **unused)
+static void compression_takes_ram_from_the_heap(void **)
 {
-    (void)unused;
     open_run("budget", browsers, "");
     run_until(2000);
     draw_picture_at_all_sizes();
@@ -18,9 +17,8 @@ static void compression_takes_ram_from_the_heap(void **unused)
     expect_text("RAM left for the heap: 332 MiB");
 }
 
-static void an_oom_kill_shows_what_filled_the_ram_until_the_restart(void **unused)
+static void an_oom_kill_shows_what_filled_the_ram_until_the_restart(void **)
 {
-    (void)unused;
     open_run("budget", browsers, "set crowd connections=3000\nat 5s start chat");
     run_until(4000);
     draw_picture_at_all_sizes();
@@ -33,9 +31,8 @@ static void an_oom_kill_shows_what_filled_the_ram_until_the_restart(void **unuse
     assert_text_count(0, "off-heap");
 }
 
-static void a_saturated_pool_has_a_meter(void **unused)
+static void a_saturated_pool_has_a_meter(void **)
 {
-    (void)unused;
     open_run("budget", browsers,
              "machine db-1\nadd mysql db on db-1\nadd table rooms on db rows=1\n"
              "route message\n    select rooms 1 time=49ms\n"
@@ -46,9 +43,8 @@ static void a_saturated_pool_has_a_meter(void **unused)
     expect_text("10 of 10");
 }
 
-static void a_stomp_server_shows_its_queue(void **unused)
+static void a_stomp_server_shows_its_queue(void **)
 {
-    (void)unused;
     open_run("budget", browsers,
              "set chat stack=stomp heap=128MiB external=50ms\nset crowd connections=200 send=1/s");
     run_until(3000);
@@ -60,9 +56,8 @@ static void a_stomp_server_shows_its_queue(void **unused)
     expect_number("STOMP queue: %s waiting", read_metric("chat.inbound_queued"));
 }
 
-static void unfinished_handshakes_count_as_sockets_and_not_as_users(void **unused)
+static void unfinished_handshakes_count_as_sockets_and_not_as_users(void **)
 {
-    (void)unused;
     open_run("budget", browsers,
              "route message\n    sleep 50ms\n"
              "set chat route=message stack=webflux external_blocks=yes\n"

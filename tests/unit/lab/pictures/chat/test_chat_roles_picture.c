@@ -8,9 +8,8 @@ static const char chat[] =
     "retry_delay=1s";
 #define SHARED_BUS "\nset a bus=hub\nset b bus=hub"
 
-static void a_combined_server_loses_its_users_in_a_restart(void **unused)
+static void a_combined_server_loses_its_users_in_a_restart(void **)
 {
-    (void)unused;
     open_run("chat-roles", chat, "add store hub on app-1" SHARED_BUS "\nat 2s restart a after 9s");
     run_until(12000);
     draw_picture_at_all_sizes();
@@ -20,9 +19,8 @@ static void a_combined_server_loses_its_users_in_a_restart(void **unused)
     assert_text_count(0, "message servers");
 }
 
-static void connection_servers_keep_their_users(void **unused)
+static void connection_servers_keep_their_users(void **)
 {
-    (void)unused;
     open_run("chat-roles", chat,
              "add store hub on app-1\nadd server logic on app-1 publish=hub\n"
              "set a subscribe=hub calls=logic\nset b subscribe=hub calls=logic\nat 2s stop logic");
@@ -38,13 +36,12 @@ static void connection_servers_keep_their_users(void **unused)
     }
 }
 
-static void each_broker_is_drawn_between_the_servers(void **unused)
+static void each_broker_is_drawn_between_the_servers(void **)
 {
     static const char *const brokers[][2] = {
         {"add store hub on app-1" SHARED_BUS, "Redis"},
         {"add rabbitmq hub on app-1 startup=0s" SHARED_BUS, "RabbitMQ"},
         {"add kafka hub on app-1 startup=0s" SHARED_BUS, "Kafka"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof brokers / sizeof *brokers; i++) {
         open_run("phones", chat, brokers[i][0]);
         run_until(6000);

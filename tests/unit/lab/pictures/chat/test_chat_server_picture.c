@@ -15,9 +15,8 @@ static int64_t count_handled_messages(void)
     return read_metric("talk.messages_in") - read_metric("talk.inbound_queued");
 }
 
-static void the_maximum_rate_is_what_the_threads_achieve(void **unused)
+static void the_maximum_rate_is_what_the_threads_achieve(void **)
 {
-    (void)unused;
     open_run("chat-server", spring_chat, "");
     run_until(3000);
     const int64_t before = count_handled_messages();
@@ -43,9 +42,8 @@ static void the_maximum_rate_is_what_the_threads_achieve(void **unused)
     expect_text("CPU");
 }
 
-static void a_tighter_pool_replaces_the_maximum_of_the_threads(void **unused)
+static void a_tighter_pool_replaces_the_maximum_of_the_threads(void **)
 {
-    (void)unused;
     open_run("chat-server", spring_chat, "set talk inbound_threads=32\nset fans send=2/s");
     run_until(3000);
     draw_picture(114, 9);
@@ -53,9 +51,8 @@ static void a_tighter_pool_replaces_the_maximum_of_the_threads(void **unused)
     assert_text_count(0, "at most");
 }
 
-static void a_server_behind_a_balancer_has_only_its_own_users(void **unused)
+static void a_server_behind_a_balancer_has_only_its_own_users(void **)
 {
-    (void)unused;
     open_run("chat-server",
              "machine m\nadd server a on m stack=netty websocket=yes\n"
              "add server b on m stack=netty websocket=yes\nadd balancer lb on m to=a,b\n"
@@ -69,9 +66,8 @@ static void a_server_behind_a_balancer_has_only_its_own_users(void **unused)
     assert_text_count(0, "offline");
 }
 
-static void an_oom_kill_leaves_the_users_offline(void **unused)
+static void an_oom_kill_leaves_the_users_offline(void **)
 {
-    (void)unused;
     open_run("chat-server", spring_chat, "set talk heap=768MiB\nset fans people=3000 send=0/s");
     run_until(5000);
     assert_int_equal(read_metric("talk.oom_killed"), 1);
@@ -128,9 +124,8 @@ static void choose_setting(struct lab *lab, const char *component, const char *s
     tab_to(lab, "chat");
 }
 
-static void more_users_fill_the_memory_of_a_chat_built_from_scratch(void **unused)
+static void more_users_fill_the_memory_of_a_chat_built_from_scratch(void **)
 {
-    (void)unused;
     struct lab *lab = open_new_chat();
     assert_shows(lab, "200 users");
     assert_shows(lab, "│ heap");
@@ -154,7 +149,7 @@ static void more_users_fill_the_memory_of_a_chat_built_from_scratch(void **unuse
     close_lab(lab);
 }
 
-static void the_caption_names_the_limit_that_refuses_users(void **unused)
+static void the_caption_names_the_limit_that_refuses_users(void **)
 {
     static const char *const cases[][2] = {
         {":set nginx worker_connections=8192", "nginx has run out of open files (nofile)."},
@@ -162,7 +157,6 @@ static void the_caption_names_the_limit_that_refuses_users(void **unused)
         {":set nginx maxconn=300", "nginx has reached maxconn."},
         {":set edge-1 ip_local_port_range=\"32768 33067\"", "nginx has run out of ports."},
         {":set phones-1 ip_local_port_range=\"32768 33067\"", "people has run out of ports."}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_new_chat();
         type(lab, cases[i][0]);

@@ -6,9 +6,8 @@ static const char chat[] =
     "add server chat on chat-1 stack=tomcat heap=100MiB base_heap=20MiB alloc=1MiB gc=serial\n"
     "add client crowd on users-1 to=chat op=http rate=10/s arrival=constant\n";
 
-static void young_collections_make_teeth_without_marks(void **unused)
+static void young_collections_make_teeth_without_marks(void **)
 {
-    (void)unused;
     open_run("heap", chat, "");
     run_until(20000);
     draw_picture_at_all_sizes();
@@ -20,9 +19,8 @@ static void young_collections_make_teeth_without_marks(void **unused)
     assert_text_count(0, "▼");
 }
 
-static void each_full_collection_of_the_last_20_s_has_a_mark(void **unused)
+static void each_full_collection_of_the_last_20_s_has_a_mark(void **)
 {
-    (void)unused;
     open_run("heap", chat, "set chat base_heap=70MiB\nat 30s set crowd rate=0/s");
     run_until(10000);
     const int64_t earlier = read_metric("chat.gc_full_count");
@@ -40,9 +38,8 @@ static void each_full_collection_of_the_last_20_s_has_a_mark(void **unused)
     assert_text_count(0, "▼");
 }
 
-static void a_full_heap_is_named(void **unused)
+static void a_full_heap_is_named(void **)
 {
-    (void)unused;
     open_run("heap", chat, "at 1s set chat base_heap=99MiB");
     run_until(3000);
     draw_picture_at_all_sizes();

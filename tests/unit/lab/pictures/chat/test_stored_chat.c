@@ -36,9 +36,8 @@ static void assert_marks_match_metrics(struct lab *lab)
     assert_int_equal(count_marks(view, HISTORY_DUPLICATE), metric(lab, "users.duplicated"));
 }
 
-static void a_gap_stays_and_has_ids_at_80_columns(void **state)
+static void a_gap_stays_and_has_ids_at_80_columns(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, LESSON);
     skip_to_question(lab, 1);
     run_to(lab, 3000);
@@ -55,9 +54,8 @@ static void a_gap_stays_and_has_ids_at_80_columns(void **state)
     close_lab(lab);
 }
 
-static void every_figure_counts_duplicates_for_each_phone(void **state)
+static void every_figure_counts_duplicates_for_each_phone(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, LESSON);
     skip_to_question(lab, 2);
     watch_until(lab, 13000);
@@ -70,9 +68,8 @@ static void every_figure_counts_duplicates_for_each_phone(void **state)
     close_lab(lab);
 }
 
-static void an_offline_phone_recovers_when_it_reconnects(void **state)
+static void an_offline_phone_recovers_when_it_reconnects(void **)
 {
-    (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, LESSON);
     watch_until(lab, 10000);
     assert_draws(lab, "phone on b");
@@ -88,9 +85,8 @@ static void an_offline_phone_recovers_when_it_reconnects(void **state)
     close_lab(lab);
 }
 
-static void explore_ends_on_the_recovered_messages(void **state)
+static void explore_ends_on_the_recovered_messages(void **)
 {
-    (void)state;
     struct lab *lab = open_experiment("missed-messages", LANGUAGE_EN, 120, 40);
     page_wait(lab, SECOND_NS);
     type(lab, "b");
@@ -103,9 +99,8 @@ static void explore_ends_on_the_recovered_messages(void **state)
     close_lab(lab);
 }
 
-static void a_deleted_row_is_not_stored(void **state)
+static void a_deleted_row_is_not_stored(void **)
 {
-    (void)state;
     struct lab *lab = open_script(LANGUAGE_EN, CHAT);
     run(lab, "run 5s");
     model_look(&lab->model);
@@ -138,9 +133,8 @@ static struct lab *open_unusual_message(const char *script)
     return lab;
 }
 
-static void the_inspector_shows_the_outcome_of_a_message(void **state)
+static void the_inspector_shows_the_outcome_of_a_message(void **)
 {
-    (void)state;
     static const char *const cases[][4] = {
         {CHAT "at 5s restart hub after 2s\n", "× missed", "Stored with ID", "0 of 2"},
         {CHAT "set users catch_up=gap\nat 5s restart hub after 2s\n", "↓ ", "Stored with ID",
@@ -164,9 +158,8 @@ static void the_inspector_shows_the_outcome_of_a_message(void **state)
     }
 }
 
-static void the_menu_offers_the_settings_that_have_an_effect(void **state)
+static void the_menu_offers_the_settings_that_have_an_effect(void **)
 {
-    (void)state;
     struct lab *lab = open_script(LANGUAGE_EN, CHAT "set a history=\"\" history_route=\"\"\n");
     run(lab, "run 1s");
     tab_to(lab, "users");

@@ -27,9 +27,8 @@ static void world_start(const char *setup, const char *route, const char *buyers
     sampled_run_commands(&run, buyers);
 }
 
-static int close_world(void **state)
+static int close_world(void **)
 {
-    (void)state;
     look_release(&model.look);
     sampled_close(&run);
     run = (struct sampled_world){0};
@@ -66,9 +65,8 @@ static void draw_every_size(void)
     }
 }
 
-static void a_counter_that_goes_back_shows_its_duplicates(void **state)
+static void a_counter_that_goes_back_shows_its_duplicates(void **)
 {
-    (void)state;
     world_start(ORDERS "add store redis on c", "route order \"n = incr redis id; insert orders n\"",
                 BUYERS "rate=10/s count=50 start=50ms");
     assert_int_equal(ids_at(3000)->counts[ID_IN_ORDER], 30);
@@ -86,9 +84,8 @@ static void a_counter_that_goes_back_shows_its_duplicates(void **state)
     assert_null(strstr(screen, "duplicates"));
 }
 
-static void shards_share_one_order(void **state)
+static void shards_share_one_order(void **)
 {
-    (void)state;
     world_start(
         SHARDS,
         "route order \"n = id + 100; if id <= 5 insert orders n; if id > 5 insert others id\"",
@@ -103,9 +100,8 @@ static void shards_share_one_order(void **state)
     assert_non_null(strstr(screen, "↓11 ↓12"));
 }
 
-static void an_id_that_another_database_has_is_a_duplicate(void **state)
+static void an_id_that_another_database_has_is_a_duplicate(void **)
 {
-    (void)state;
     world_start(SHARDS, "route order \"if id <= 5 insert orders; if id > 5 insert others\"",
                 BUYERS "rate=10/s count=12");
     const struct look_ids *ids = ids_at(2000);
@@ -116,9 +112,8 @@ static void an_id_that_another_database_has_is_a_duplicate(void **state)
     assert_null(strstr(screen, "shared counter"));
 }
 
-static void a_shared_counter_is_drawn_with_its_state(void **state)
+static void a_shared_counter_is_drawn_with_its_state(void **)
 {
-    (void)state;
     world_start(SHARDS "; add store redis on c",
                 "route order \"n = incr redis id; if id <= 5 insert orders n; "
                 "if id > 5 insert others n\"",
@@ -136,9 +131,8 @@ static void a_shared_counter_is_drawn_with_its_state(void **state)
     draw_every_size();
 }
 
-static void snowflake_ids_are_split_into_their_fields(void **state)
+static void snowflake_ids_are_split_into_their_fields(void **)
 {
-    (void)state;
     world_start(SHARDS,
                 "route order \"n = id * 4194304; n = n + 12290; if id == 1 insert orders n; "
                 "if id > 1 insert others n\"",
@@ -150,9 +144,8 @@ static void snowflake_ids_are_split_into_their_fields(void **state)
     draw_every_size();
 }
 
-static void requests_that_fail_before_their_insert_are_on_the_axis(void **state)
+static void requests_that_fail_before_their_insert_are_on_the_axis(void **)
 {
-    (void)state;
     world_start(ORDERS, "route order \"if id > 30 throw refused-id; insert orders\"",
                 BUYERS "rate=10/s count=37");
     ids_at(5000);
@@ -163,9 +156,8 @@ static void requests_that_fail_before_their_insert_are_on_the_axis(void **state)
     draw_every_size();
 }
 
-static void a_long_run_shows_its_latest_inserts_without_counts(void **state)
+static void a_long_run_shows_its_latest_inserts_without_counts(void **)
 {
-    (void)state;
     world_start(ORDERS, "route order \"insert orders 1\"", BUYERS "rate=1000/s count=9000");
     const struct look_ids *ids = ids_at(10000);
     assert_int_equal(ids->counts[ID_DUPLICATE], 8192);
@@ -175,9 +167,8 @@ static void a_long_run_shows_its_latest_inserts_without_counts(void **state)
     assert_null(strstr(screen, "8,192"));
 }
 
-static void extreme_keys_fit_every_size(void **state)
+static void extreme_keys_fit_every_size(void **)
 {
-    (void)state;
     world_start(
         ORDERS,
         "route order \"n = random(9000000000000000000); if id > 20 n = 0 - n; insert orders n\"",

@@ -31,9 +31,8 @@ static void draw_burst_at(uint64_t ms, const char *view, const char *changes)
     draw_picture_at_all_sizes();
 }
 
-static void http1_requests_wait_for_their_connection(void **unused)
+static void http1_requests_wait_for_their_connection(void **)
 {
-    (void)unused;
     draw_burst_at(150, "burst", FIVE_AT_ONCE);
     expect_in_requests("x....", "TLS");
     expect_in_requests(".xxxx", "waits");
@@ -50,9 +49,8 @@ static void http1_requests_wait_for_their_connection(void **unused)
     expect_in_requests("xxx..", "TLS");
 }
 
-static void streams_share_a_handshake_in_both_views(void **unused)
+static void streams_share_a_handshake_in_both_views(void **)
 {
-    (void)unused;
     draw_burst_at(1000, "burst", USE_HTTP3 FIVE_AT_ONCE);
     expect_in_requests("xxxxx", "QUIC");
     expect_in_requests("xxxxx", "GET");
@@ -62,9 +60,8 @@ static void streams_share_a_handshake_in_both_views(void **unused)
     expect_in_requests("xxxxx", "300 ms");
 }
 
-static void a_loss_blocks_only_the_http2_responses_behind_it(void **unused)
+static void a_loss_blocks_only_the_http2_responses_behind_it(void **)
 {
-    (void)unused;
     draw_burst_at(1000, "burst", USE_HTTP2 LOSS_AT("440ms"));
     expect_in_requests("x....", "lost");
     expect_in_requests(".xxxx", "blocked");
@@ -75,18 +72,16 @@ static void a_loss_blocks_only_the_http2_responses_behind_it(void **unused)
     expect_in_requests("...xx", "blocked");
 }
 
-static void a_loss_blocks_no_other_http3_response(void **unused)
+static void a_loss_blocks_no_other_http3_response(void **)
 {
-    (void)unused;
     draw_burst_at(1000, "burst", USE_HTTP3 LOSS_AT("440ms"));
     expect_in_requests("x....", "lost");
     expect_in_requests(".....", "blocked");
     expect_in_requests(".xxxx", "100 ms");
 }
 
-static void each_job_replaces_the_previous_one(void **unused)
+static void each_job_replaces_the_previous_one(void **)
 {
-    (void)unused;
     draw_burst_at(65000, "latest-burst",
                   FIVE_AT_ONCE "every 60.62s rush visitor 5 within 1ms\n"
                                "at 70s set visitor keepalive=no\nat 70s restart visitor after 8s");

@@ -33,9 +33,8 @@ static void expect_total_latency_on_screen(void)
     expect_number("%s ms ↑", (total_ns + step_ns / 2) / step_ns * step_ms);
 }
 
-static void each_connection_has_a_handshake(void **unused)
+static void each_connection_has_a_handshake(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++) {
         char changes[200];
         snprintf(changes, sizeof changes, "%s%s", protocols[i / 2], i % 2 ? REUSE : "");
@@ -54,9 +53,8 @@ static void each_connection_has_a_handshake(void **unused)
     }
 }
 
-static void the_bars_grow_on_a_fixed_axis_that_two_runs_share(void **unused)
+static void the_bars_grow_on_a_fixed_axis_that_two_runs_share(void **)
 {
-    (void)unused;
     open_run("waterfall", keep_alive, REUSE);
     shown.span_ns = 600 * MS_NS;
     shown.previous_span_ns = 1000 * MS_NS;
@@ -81,9 +79,8 @@ static void the_bars_grow_on_a_fixed_axis_that_two_runs_share(void **unused)
     expect_text("before: 3,000 ms");
 }
 
-static void a_selected_handshake_shows_its_packets(void **unused)
+static void a_selected_handshake_shows_its_packets(void **)
 {
-    (void)unused;
     open_run("waterfall", keep_alive, "set app-1~web-1 latency=150ms");
     run_until(4000);
     draw_picture(114, 9);
@@ -100,9 +97,8 @@ static void a_selected_handshake_shows_its_packets(void **unused)
     expect_text(" ACK ");
 }
 
-static void a_dropped_packet_is_shown_as_a_wait_or_as_harmless(void **unused)
+static void a_dropped_packet_is_shown_as_a_wait_or_as_harmless(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++)
         for (int ms = 0; ms < 500; ms += 80) {
             char changes[200];
@@ -128,13 +124,12 @@ static void a_dropped_packet_is_shown_as_a_wait_or_as_harmless(void **unused)
     assert_in_range(count_cells(0, STYLE_BAD), 50, 51); /* The first retransmission takes 1 s. */
 }
 
-static void the_headers_come_from_the_response_and_the_server(void **unused)
+static void the_headers_come_from_the_response_and_the_server(void **)
 {
     static const char *const cases[][2] = {
         {REUSE, "Keep-Alive: timeout=60"},
         {REUSE "set web keepalive_timeout=0s", "Connection: close"},
         {REUSE HTTP3, "Only HTTP/1.x"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("waterfall", keep_alive, cases[i][0]);
         shown.detail = "headers";
@@ -146,9 +141,8 @@ static void the_headers_come_from_the_response_and_the_server(void **unused)
     }
 }
 
-static void a_guess_hides_the_handshakes(void **unused)
+static void a_guess_hides_the_handshakes(void **)
 {
-    (void)unused;
     open_run("waterfall", keep_alive, TLS13);
     shown.detail = "guess";
     run_until(4000);
@@ -159,7 +153,7 @@ static void a_guess_hides_the_handshakes(void **unused)
 }
 
 /* The server's timeout, and not the length of a pause, decides whether a request connects again. */
-static void a_pause_shows_whether_its_connection_survived(void **unused)
+static void a_pause_shows_whether_its_connection_survived(void **)
 {
     static const struct {
         const char *change, *header;
@@ -167,7 +161,6 @@ static void a_pause_shows_whether_its_connection_survived(void **unused)
     } cases[] = {{"", "timeout=60", 1},
                  {"set web keepalive_timeout=75s", "timeout=75", 0},
                  {"set web keepalive_timeout=15s", "timeout=15", 2}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char changes[300];
         snprintf(changes, sizeof changes,
@@ -192,10 +185,9 @@ static void a_pause_shows_whether_its_connection_survived(void **unused)
     }
 }
 
-static void the_sequence_diagram_keeps_the_whole_first_exchange(void **unused)
+static void the_sequence_diagram_keeps_the_whole_first_exchange(void **)
 {
     static const int sizes[][2] = {{114, 9}, {78, 5}, {38, 7}};
-    (void)unused;
     for (size_t i = 0; i < sizeof protocols / sizeof *protocols; i++) {
         char first[sizeof shown.text];
         open_run("ladder", keep_alive, protocols[i]);
@@ -221,13 +213,12 @@ static void the_sequence_diagram_keeps_the_whole_first_exchange(void **unused)
     }
 }
 
-static void an_idle_gap_shows_whether_the_connection_closed(void **unused)
+static void an_idle_gap_shows_whether_the_connection_closed(void **)
 {
     static const struct {
         const char *think;
         int handshakes, closed, failed;
     } cases[] = {{"1500ms", 1, 0, 0}, {"1950ms", 3, 2, 2}, {"2200ms", 5, 4, 0}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char changes[200];
         snprintf(changes, sizeof changes,
@@ -256,9 +247,8 @@ static void expect_separate_bar_labels(void)
     }
 }
 
-static void lost_data_from_the_server_always_adds_to_the_total(void **unused)
+static void lost_data_from_the_server_always_adds_to_the_total(void **)
 {
-    (void)unused;
     for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++) {
         int64_t lossless_ns = 0;
         for (int ms = 0; ms < 500; ms += 100) {
@@ -280,16 +270,15 @@ static void lost_data_from_the_server_always_adds_to_the_total(void **unused)
     }
 }
 
-static void a_client_with_an_idle_limit_closes_first(void **unused)
+static void a_client_with_an_idle_limit_closes_first(void **)
 {
-    (void)unused;
     open_run("waterfall", keep_alive, REUSE "set visitor think=1500ms maxIdleTime=1s");
     run_until(7100);
     draw_picture_at_all_sizes();
     assert_text_count(4, "the client closed it");
 }
 
-static void the_close_shows_the_packets_and_states_of_the_run(void **unused)
+static void the_close_shows_the_packets_and_states_of_the_run(void **)
 {
     /* The texts are in reading order, so the app's state precedes a packet. */
     static const struct {
@@ -309,7 +298,6 @@ static void the_close_shows_the_packets_and_states_of_the_run(void **unused)
                  {"drop-next app-1 -> web-1 fin",
                   "app-1.tcp_time_wait",
                   {"1. FIN", "×", "1. FIN, resent", "CLOSE_WAIT", "TIME_WAIT", "4. ACK"}}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("tcp-close", keep_alive, cases[i].changes);
         run_until(220);
@@ -343,9 +331,8 @@ static int count_responses_delayed_by_one_loss(const char *protocol)
     return count;
 }
 
-static void head_of_line_blocking_raises_several_bars(void **unused)
+static void head_of_line_blocking_raises_several_bars(void **)
 {
-    (void)unused;
     assert_int_equal(count_responses_delayed_by_one_loss(HTTP3), 1);
     assert_true(count_responses_delayed_by_one_loss(HTTP2) >= 4);
 }

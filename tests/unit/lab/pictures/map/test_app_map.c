@@ -69,9 +69,8 @@ static void run(const char *commands)
     redraw();
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-    (void)state;
     close_lab(lab);
     lab = NULL;
     options = (struct map_options){0};
@@ -99,9 +98,8 @@ static bool is_selected(const char *name)
     return lab->canvas.cells[cell_of(name) + 3].background == STYLE_YOU;
 }
 
-static void each_kind_shows_its_own_numbers(void **state)
+static void each_kind_shows_its_own_numbers(void **)
 {
-    (void)state;
     run(SHOP "run 8s");
     expect("Requests are succeeding.", true);
     expect("hit rate ━━━━━━━━━━", true);
@@ -116,9 +114,8 @@ static void each_kind_shows_its_own_numbers(void **state)
 }
 
 /* Arrivals are random, and the moments lie between samples, also after these have been merged. */
-static void a_server_and_its_client_count_the_same_second(void **state)
+static void a_server_and_its_client_count_the_same_second(void **)
 {
-    (void)state;
     run(HOSTS
         "add server web on a service=1ms;add client users on u to=web op=http rate=200/s;run 2s");
     for (int i = 0; i < 40; i++) {
@@ -133,18 +130,16 @@ static void a_server_and_its_client_count_the_same_second(void **state)
     }
 }
 
-static void a_cached_database_shows_its_reads_and_writes(void **state)
+static void a_cached_database_shows_its_reads_and_writes(void **)
 {
-    (void)state;
     run(HOSTS "add mysql db on r;add store cache on b;add server web on a calls=db,db "
               "calls_op=select,insert calls_keys=50,unique cache=cache;"
               "add client users on u to=web op=http rate=100/s arrival=constant;run 8s");
     expect("100 writes, 0 reads/s", true);
 }
 
-static void callers_of_a_dns_endpoint_connect_to_the_database(void **state)
+static void callers_of_a_dns_endpoint_connect_to_the_database(void **)
 {
-    (void)state;
     run(HOSTS "add mysql db on r;add endpoint writer on e to=db;add server web on a calls=writer "
               "calls_op=insert;"
               "add client users on u to=web op=http rate=100/s;run 2s");
@@ -152,9 +147,8 @@ static void callers_of_a_dns_endpoint_connect_to_the_database(void **state)
     expect("╌▶│", true);
 }
 
-static void the_caption_explains_a_half_open_subscription(void **state)
+static void the_caption_explains_a_half_open_subscription(void **)
 {
-    (void)state;
     run("machine a;machine b;machine c;add redis hub on a;"
         "add server chat on b websocket=yes bus=hub;"
         "add client phones on c to=chat op=ws connections=10 room=5 send=1/s;"
@@ -167,9 +161,8 @@ static void the_caption_explains_a_half_open_subscription(void **state)
     expect("subscription", false);
 }
 
-static void the_caption_follows_the_balancer(void **state)
+static void the_caption_follows_the_balancer(void **)
 {
-    (void)state;
     run(CHAT "run 3s;power-cut a");
     expect("one has no power.\n\n", true);
     run("run 2s");
@@ -186,17 +179,15 @@ static void the_caption_follows_the_balancer(void **state)
     expect("Requests are succeeding.", false);
 }
 
-static void an_optional_dependency_is_not_reported_unreachable(void **state)
+static void an_optional_dependency_is_not_reported_unreachable(void **)
 {
-    (void)state;
     run(CHAT "set one calls_optional=yes calls_timeout=50ms;run 2s;kill cache;run 2s");
     expect("cannot reach cache", true);
     assert_null(strstr(strstr(screen, "cannot reach") + 1, "cannot reach"));
 }
 
-static void a_failover_moves_no_box(void **state)
+static void a_failover_moves_no_box(void **)
 {
-    (void)state;
     run(CHAT SENTINELS "set one via=s1,s2,s3;run 11s");
     int cache = cell_of("cache"), copy = cell_of("copy");
     expect("watching cache", true);
@@ -208,9 +199,8 @@ static void a_failover_moves_no_box(void **state)
     assert_int_equal(cell_of("copy"), copy);
 }
 
-static void the_link_points_to_the_standby_after_failover(void **state)
+static void the_link_points_to_the_standby_after_failover(void **)
 {
-    (void)state;
     run(HOSTS "add server web on a;add balancer lb-2 on b to=web;add balancer lb on e to=web "
               "standby=lb-2;"
               "add client users on u to=lb op=http rate=100/s;run 2s;power-cut e;run 8s");
@@ -218,9 +208,8 @@ static void the_link_points_to_the_standby_after_failover(void **state)
                         "▶");
 }
 
-static void dots_move_only_with_traffic(void **state)
+static void dots_move_only_with_traffic(void **)
 {
-    (void)state;
     run(CHAT "run 2s");
     expect("●", true);
     run("set users rate=0/s;run 4s");
@@ -228,9 +217,8 @@ static void dots_move_only_with_traffic(void **state)
     expect("No requests are in flight.", true);
 }
 
-static void nothing_reveals_a_hidden_metric(void **state)
+static void nothing_reveals_a_hidden_metric(void **)
 {
-    (void)state;
     run(HOSTS "add server one on a maxThreads=1 service=1s;add server two on b;" USERS "run 4s");
     expect("All threads of one are busy", true);
     session_hide(lab->model.session, (const char *const[]){"one.threads_busy", NULL});
@@ -241,9 +229,8 @@ static void nothing_reveals_a_hidden_metric(void **state)
     expect("saturated", false);
 }
 
-static void options_select_hosts_and_withhold_states(void **state)
+static void options_select_hosts_and_withhold_states(void **)
 {
-    (void)state;
     options = (struct map_options){.selected = "a", .hosts = true};
     run(CHAT "add store extra on a;run 1s;kill two");
     assert_true(is_selected("one") && is_selected("extra") && !is_selected("two"));
@@ -254,9 +241,8 @@ static void options_select_hosts_and_withhold_states(void **state)
     expect("CPU", false);
 }
 
-static void tab_reaches_every_component_and_arrows_reach_hosts(void **state)
+static void tab_reaches_every_component_and_arrows_reach_hosts(void **)
 {
-    (void)state;
     run(CHAT "run 1s");
     struct model *model = &lab->model;
     diagram_select(model, look_part(&model->look, "users"));
@@ -282,9 +268,8 @@ static void tab_reaches_every_component_and_arrows_reach_hosts(void **state)
     assert_string_equal(model->selected, "lb");
 }
 
-static void a_stalled_worker_shows_its_backlog_in_a_single_line(void **state)
+static void a_stalled_worker_shows_its_backlog_in_a_single_line(void **)
 {
-    (void)state;
     run(HOSTS "add rabbitmq mq on q;add worker w1 on a from=mq work=1ms;"
               "add worker w2 on a from=mq work=1ms;add worker w3 on a from=mq work=1ms;"
               "add worker w4 on a from=mq work=1ms;add worker w5 on a from=mq work=1min prefetch=7;"

@@ -186,11 +186,10 @@ static struct lab *open_shop(const struct shop *shop)
     return lab;
 }
 
-static void any_system_fits_any_size(void **state)
+static void any_system_fits_any_size(void **)
 {
     static struct shop shop;
     struct dice dice = {7};
-    (void)state;
     for (unsigned i = 0; i < 20; i++) {
         generate_shop(&shop, &dice);
         struct lab *lab = open_shop(&shop);
@@ -201,11 +200,10 @@ static void any_system_fits_any_size(void **state)
     }
 }
 
-static void the_selection_is_visible_among_250_components(void **state)
+static void the_selection_is_visible_among_250_components(void **)
 {
     static struct shop shop;
     struct dice dice = {3};
-    (void)state;
     append_script_line(
         &shop,
         "machine m\nadd rabbitmq mq on m\nadd client orders on m to=mq op=publish rate=9/s\n");

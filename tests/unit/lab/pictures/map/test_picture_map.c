@@ -21,9 +21,8 @@ static void run_and_snapshot(uint64_t ms, look_hidden *hidden)
     frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
 }
 
-static int close_world(void **state)
+static int close_world(void **)
 {
-    (void)state;
     look_release(&model.look);
     sampled_close(&run);
     run = (struct sampled_world){0};
@@ -56,9 +55,8 @@ static void assert_shows(const char *expected)
         fail_msg("missing: %s\n%s", expected, screen);
 }
 
-static void a_dead_server_and_a_late_balancer_are_visible(void **state)
+static void a_dead_server_and_a_late_balancer_are_visible(void **)
 {
-    (void)state;
     sampled_run_commands(&run, CHAT);
     run_and_snapshot(3000, NULL);
     draw(114, 9, NULL);
@@ -73,9 +71,8 @@ static void a_dead_server_and_a_late_balancer_are_visible(void **state)
     assert_shows("chat-1 ×");
 }
 
-static void the_failure_count_stays_and_is_labeled_as_a_total(void **state)
+static void the_failure_count_stays_and_is_labeled_as_a_total(void **)
 {
-    (void)state;
     sampled_run_commands(&run,
                          "add server web on b; add client users on a to=web op=http rate=200/s "
                          "connections=1000 timeout=1s");
@@ -94,9 +91,8 @@ static void the_failure_count_stays_and_is_labeled_as_a_total(void **state)
     }
 }
 
-static void every_candidate_has_a_checkbox_at_every_width(void **state)
+static void every_candidate_has_a_checkbox_at_every_width(void **)
 {
-    (void)state;
     const struct map_marks marks = {names, 5, .marked = 1u << 3, .cursor = 1};
     sampled_run_commands(&run, CHAT);
     run_and_snapshot(2000, NULL);
@@ -108,24 +104,21 @@ static void every_candidate_has_a_checkbox_at_every_width(void **state)
         }
 }
 
-static bool hides_keys(void *user, const char *metric)
+static bool hides_keys(void *, const char *metric)
 {
-    (void)user;
     return strcmp(metric, "cache.keys") == 0;
 }
 
-static void a_hidden_metric_is_a_question_mark(void **state)
+static void a_hidden_metric_is_a_question_mark(void **)
 {
-    (void)state;
     sampled_run_commands(&run, REDIS_ORDERS);
     run_and_snapshot(2000, hides_keys);
     draw(78, 4, NULL);
     assert_shows("? keys");
 }
 
-static void a_large_system_keeps_its_failed_component_in_sight(void **state)
+static void a_large_system_keeps_its_failed_component_in_sight(void **)
 {
-    (void)state;
     sampled_run_commands(
         &run, "add rabbitmq jobs on b; add client orders on a to=jobs op=publish rate=9/s;"
               "add monitor prom on a");
@@ -145,9 +138,8 @@ static void a_large_system_keeps_its_failed_component_in_sight(void **state)
         }
 }
 
-static void components_beyond_the_snapshot_are_not_undercounted(void **state)
+static void components_beyond_the_snapshot_are_not_undercounted(void **)
 {
-    (void)state;
     for (int i = 1; i <= 50; i++) {
         char line[80];
         snprintf(line, sizeof line, "add store s%d on b port=%d", i, 7000 + i);
@@ -164,9 +156,8 @@ static void components_beyond_the_snapshot_are_not_undercounted(void **state)
     assert_shows(frame_context_print(&frame, "+%d", 300 - visible_count));
 }
 
-static void a_subscription_is_shown(void **state)
+static void a_subscription_is_shown(void **)
 {
-    (void)state;
     sampled_run_commands(&run,
                          "add store hub on c; add server msg on b publish=hub;"
                          "add server ws on a stack=netty websocket=yes subscribe=hub calls=msg");
@@ -180,7 +171,7 @@ static void a_subscription_is_shown(void **state)
     assert_shows("× hub");
 }
 
-static void a_balancer_is_labeled_with_its_program(void **state)
+static void a_balancer_is_labeled_with_its_program(void **)
 {
     static const char *const steps[][2] = {{"set lb limit_req=rate=10r/s limit_conn=5", "HAProxy"},
                                            {"set lb max_fails=1", "nginx"},
@@ -188,7 +179,6 @@ static void a_balancer_is_labeled_with_its_program(void **state)
                                            {"kill lb; set lb program=haproxy; start lb", "HAProxy"},
                                            {"set lb worker_connections=512", "HAProxy"},
                                            {"kill lb; set lb program=nginx; start lb", "nginx"}};
-    (void)state;
     sampled_run_commands(&run, CHAT);
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         sampled_run_commands(&run, steps[i][0]);
@@ -198,9 +188,8 @@ static void a_balancer_is_labeled_with_its_program(void **state)
     }
 }
 
-static void the_one_saturated_server_shows_its_cpu_like_the_others(void **state)
+static void the_one_saturated_server_shows_its_cpu_like_the_others(void **)
 {
-    (void)state;
     sampled_run_commands(
         &run, "machine h cores=1; add server hot on h maxThreads=20 stack=tomcat service=10ms;"
               "add server w1 on b; add server w2 on b; add server w3 on c;"

@@ -11,9 +11,8 @@ static const char lettuce[] =
     "add server shop on app-1 via=s1 calls_op=set calls_keys=unique redis_client=lettuce\n"
     "add client orders on app-1 to=shop op=http rate=20/s arrival=constant timeout=60s";
 
-static void the_app_stays_on_a_stalled_master_until_it_is_demoted(void **unused)
+static void the_app_stays_on_a_stalled_master_until_it_is_demoted(void **)
 {
-    (void)unused;
     open_run("sentinels", lettuce, "at 12s pause master for 3s");
     run_until(18000);
     draw_picture_at_all_sizes();
@@ -27,9 +26,8 @@ static void the_app_stays_on_a_stalled_master_until_it_is_demoted(void **unused)
     expect_number("%s orders lost", read_metric("orders.lost"));
 }
 
-static void the_app_leaves_a_dead_host_only_with_read_from(void **unused)
+static void the_app_leaves_a_dead_host_only_with_read_from(void **)
 {
-    (void)unused;
     open_run("sentinels", lettuce, "at 12s destroy redis-1");
     run_until(25000);
     draw_picture_at_all_sizes();
@@ -43,9 +41,8 @@ static void the_app_leaves_a_dead_host_only_with_read_from(void **unused)
     expect_text(WIRE_TO_NEW_MASTER);
 }
 
-static void the_loss_of_a_split_brain_is_not_drawn_as_in_flight(void **unused)
+static void the_loss_of_a_split_brain_is_not_drawn_as_in_flight(void **)
 {
-    (void)unused;
     open_run("sentinels", lettuce, "at 12s pause master for 3s\nat 18s destroy redis-1");
     run_until(17900);
     draw_picture_at_all_sizes();
@@ -55,9 +52,8 @@ static void the_loss_of_a_split_brain_is_not_drawn_as_in_flight(void **unused)
     assert_text_count(0, "in flight");
 }
 
-static void the_roles_swap_back_in_a_second_failover(void **unused)
+static void the_roles_swap_back_in_a_second_failover(void **)
 {
-    (void)unused;
     open_run(
         "sentinels", lettuce,
         "set shop lettuce.read-from=upstream\nat 12s destroy redis-1\n"
@@ -77,9 +73,8 @@ static void the_roles_swap_back_in_a_second_failover(void **unused)
     assert_text_count(0, WIRE_TO_NEW_MASTER);
 }
 
-static void a_split_network_shows_two_masters(void **unused)
+static void a_split_network_shows_two_masters(void **)
 {
-    (void)unused;
     open_run("line", lettuce, "at 2s cut redis-1 redis-2\nat 3s tell replica REPLICAOF NO ONE");
     run_until(2900);
     draw_picture(78, 5);
@@ -90,9 +85,8 @@ static void a_split_network_shows_two_masters(void **unused)
     expect_text("2 masters");
 }
 
-static void the_app_leaves_a_master_that_it_cannot_reach(void **unused)
+static void the_app_leaves_a_master_that_it_cannot_reach(void **)
 {
-    (void)unused;
     open_run("sentinels", lettuce,
              "set shop lettuce.read-from=upstream\n"
              "add sentinel s2 on redis-2 watch=master down-after-milliseconds=1000\n"

@@ -21,9 +21,8 @@ static const char writer[] =
     NODE("1", "a")                                                                                 \
     NODE("2", "a") NODE("3", "b") "cluster create n1,n2,n3\nset orders via=n1,n2,n3\n"
 
-static void a_replica_copies_a_master_that_restarted_empty(void **unused)
+static void a_replica_copies_a_master_that_restarted_empty(void **)
 {
-    (void)unused;
     open_run("line", replication, REPLICA "at 10.5s kill master\nat 11s start master");
     run_until(10900);
     draw_picture_at_all_sizes();
@@ -35,9 +34,8 @@ static void a_replica_copies_a_master_that_restarted_empty(void **unused)
     assert_text_count(2, " 800 orders");
 }
 
-static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused)
+static void a_replaced_master_loses_the_orders_sent_to_its_address(void **)
 {
-    (void)unused;
     open_run("sentinels", replication,
              REPLICA SENTINELS("master", "admin-1") "at 10.5s pause master for 8s");
     run_until(24000);
@@ -52,9 +50,8 @@ static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused
     assert_text_count(0, "in flight");
 }
 
-static void dead_sentinels_do_not_report_on_the_master(void **unused)
+static void dead_sentinels_do_not_report_on_the_master(void **)
 {
-    (void)unused;
     open_run("sentinels", replication,
              REPLICA SENTINELS("master", "admin-1") "add store second on admin-1 replicaof=master\n"
                                                     "at 5s kill s1\nat 5s kill s2\nat 5s kill s3");
@@ -64,9 +61,8 @@ static void dead_sentinels_do_not_report_on_the_master(void **unused)
     assert_text_count(0, "master responds");
 }
 
-static void a_single_redis_shows_its_keys_against_maxmemory(void **unused)
+static void a_single_redis_shows_its_keys_against_maxmemory(void **)
 {
-    (void)unused;
     open_run("slots", writer,
              "machine redis-1\nadd store n1 on redis-1 maxmemory=8mb\nset orders to=n1");
     run_until(2000);
@@ -82,10 +78,9 @@ static void a_single_redis_shows_its_keys_against_maxmemory(void **unused)
     expect_text("100%");
 }
 
-static void each_shard_shows_its_own_keys_at_every_width(void **unused)
+static void each_shard_shows_its_own_keys_at_every_width(void **)
 {
     static const int sizes[][2] = {{38, 6}, {78, 4}, {114, 9}};
-    (void)unused;
     open_run("slots", writer, CLUSTER);
     run_until(15000);
     draw_picture_at_all_sizes();
@@ -100,9 +95,8 @@ static void each_shard_shows_its_own_keys_at_every_width(void **unused)
     }
 }
 
-static void zones_show_a_master_that_has_no_majority(void **unused)
+static void zones_show_a_master_that_has_no_majority(void **)
 {
-    (void)unused;
     open_run("zones", writer, CLUSTER "at 10s power-cut zone=a");
     run_until(9000);
     draw_picture(114, 9);

@@ -6,9 +6,8 @@ static const char two_writers[] =
     "add client orders on app-1 to=cache rate=200/s arrival=constant key_offset=10\n"
     "add client sessions on app-1 to=cache rate=100/s value=5KB keys=10 disposable=yes";
 
-static void memory_refills_with_the_orders_that_were_on_disk(void **unused)
+static void memory_refills_with_the_orders_that_were_on_disk(void **)
 {
-    (void)unused;
     open_run("disk", two_writers,
              "set redis-1 disk-bandwidth=2MB\nat 4.6s power-cut redis-1\nat 5s power-on redis-1");
     run_until(5500);
@@ -28,9 +27,8 @@ static void memory_refills_with_the_orders_that_were_on_disk(void **unused)
     expect_text("━ lost");
 }
 
-static void a_disk_with_only_a_snapshot_is_not_called_empty(void **unused)
+static void a_disk_with_only_a_snapshot_is_not_called_empty(void **)
 {
-    (void)unused;
     open_run("disk", two_writers, "set cache appendfsync=no\nat 1s tell cache BGSAVE");
     run_until(2000);
     draw_picture_at_all_sizes();

@@ -10,9 +10,8 @@ static struct frame_context frame;
 static char text[32768];
 static const struct picture *override; /* Drawn in place of the lesson's own picture. */
 
-static int close_lesson(void **state)
+static int close_lesson(void **)
 {
-    (void)state;
     override = NULL;
     close_lab(lab);
     return 0;
@@ -93,9 +92,8 @@ static void expect(int count, const char *needle)
         fail_msg("expected %d times: %s\n%s", count, needle, text);
 }
 
-static void memory_fills_until_the_power_cut(void **state)
+static void memory_fills_until_the_power_cut(void **)
 {
-    (void)state;
     open_guess(1, 0);
     expect(1, "?");
     expect(0, "empty");
@@ -116,9 +114,8 @@ static void memory_fills_until_the_power_cut(void **state)
     expect(1, "906 failed");
 }
 
-static void a_snapshot_saves_only_the_older_orders(void **state)
+static void a_snapshot_saves_only_the_older_orders(void **)
 {
-    (void)state;
     open_guess(2, 0);
     run_to(15000);
     expect(2, "older data");
@@ -149,9 +146,8 @@ static void a_snapshot_saves_only_the_older_orders(void **state)
     expect(2, "○ = 2,000 orders"); /* The cases share one scale. */
 }
 
-static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
+static void a_restart_with_a_new_aof_ignores_the_snapshot(void **)
 {
-    (void)state;
     static const struct scenario scenario = {
         .lesson = "02-save-point",
         .view = "disk",
@@ -174,9 +170,8 @@ static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
     expect(0, "redis-1"); /* The variants stand for two servers. */
 }
 
-static void only_a_power_cut_wipes_the_page_cache(void **state)
+static void only_a_power_cut_wipes_the_page_cache(void **)
 {
-    (void)state;
     open_guess(3, 1);
     expect(3, "?");
     close_lab(lab);
@@ -192,9 +187,8 @@ static void only_a_power_cut_wipes_the_page_cache(void **state)
     expect(1, "28,941 orders"); /* After the kill, the OS has flushed its page cache. */
 }
 
-static void orders_in_flight_reach_neither_server(void **state)
+static void orders_in_flight_reach_neither_server(void **)
 {
-    (void)state;
     static const struct scenario scenario = {
         .lesson = "04-copy",
         .view = "line",
@@ -214,9 +208,8 @@ static void orders_in_flight_reach_neither_server(void **state)
     expect(1, "50 lost");
 }
 
-static void flushall_is_replicated_like_a_write(void **state)
+static void flushall_is_replicated_like_a_write(void **)
 {
-    (void)state;
     open_guess(4, 2);
     run_to(25525);
     expect(1, "FLUSHALL");
@@ -225,9 +218,8 @@ static void flushall_is_replicated_like_a_write(void **state)
     expect(2, "25,000 deleted");
 }
 
-static void sentinels_wait_before_they_fail_over(void **state)
+static void sentinels_wait_before_they_fail_over(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "05-referees",
                                              .view = "sentinels",
                                              .fault = "power-cut redis-1",
@@ -247,9 +239,8 @@ static void sentinels_wait_before_they_fail_over(void **state)
     expect(1, "new master");
 }
 
-static void an_old_master_keeps_accepting_writes(void **state)
+static void an_old_master_keeps_accepting_writes(void **)
 {
-    (void)state;
     open_guess(5, 2);
     run_to(58000);
     expect(1, "849 only here");
@@ -257,9 +248,8 @@ static void an_old_master_keeps_accepting_writes(void **state)
     expect(1, "1,275 lost");
 }
 
-static void the_picture_shows_the_nodes_actual_mset_reply(void **state)
+static void the_picture_shows_the_nodes_actual_mset_reply(void **)
 {
-    (void)state;
     open_guess(6, 1);
     expect(1, "user:17");
     expect(0, "slot");
@@ -273,9 +263,8 @@ static void the_picture_shows_the_nodes_actual_mset_reply(void **state)
     assert_non_null(strstr(lab->model.answer, "CROSSSLOT"));
 }
 
-static void healthy_masters_reject_requests_only_with_full_coverage(void **state)
+static void healthy_masters_reject_requests_only_with_full_coverage(void **)
 {
-    (void)state;
     open_guess(6, 0);
     run_to(30000);
     expect(2, "▼  ▼  ▼");
@@ -299,9 +288,8 @@ static void healthy_masters_reject_requests_only_with_full_coverage(void **state
     expect(0, "▼  ▼  ▼");
 }
 
-static void a_replica_takes_its_masters_box(void **state)
+static void a_replica_takes_its_masters_box(void **)
 {
-    (void)state;
     static const struct scenario scenario = {.lesson = "06-slots",
                                              .view = "slots",
                                              .script = "at 30.5s kill n2\n"
@@ -317,9 +305,8 @@ static void a_replica_takes_its_masters_box(void **state)
     expect(1, "promoted");
 }
 
-static void zones_show_whether_a_majority_of_sentinels_is_left(void **state)
+static void zones_show_whether_a_majority_of_sentinels_is_left(void **)
 {
-    (void)state;
     struct error error;
     override = &picture_zones;
     open_guess(5, 0);
@@ -351,9 +338,8 @@ static void every_picture_can_draw_any_system(void **state)
     }
 }
 
-static void an_old_master_that_needs_a_replica_rejects_writes(void **state)
+static void an_old_master_that_needs_a_replica_rejects_writes(void **)
 {
-    (void)state;
     struct error error;
     open_guess(5, 2);
     run_to(5000);

@@ -27,9 +27,8 @@ static void run_until(uint64_t ms)
     frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
 }
 
-static int close_world(void **state)
+static int close_world(void **)
 {
-    (void)state;
     look_release(&model.look);
     sampled_close(&run);
     run = (struct sampled_world){0};
@@ -103,9 +102,8 @@ static void add_fifth_server(void)
     draw_every_size();
 }
 
-static void modulo_moves_users_between_the_old_servers(void **state)
+static void modulo_moves_users_between_the_old_servers(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER "policy=source" USERS);
     add_fifth_server();
     assert_non_null(strstr(screen, "server v   0              5             10"));
@@ -113,9 +111,8 @@ static void modulo_moves_users_between_the_old_servers(void **state)
     assert_null(strstr(screen, "hash ring"));
 }
 
-static void a_ring_moves_users_only_to_the_new_server(void **state)
+static void a_ring_moves_users_only_to_the_new_server(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER "policy=consistent" USERS);
     add_fifth_server();
     const struct look_ring *ring = &model.look.ring;
@@ -136,9 +133,8 @@ static void a_ring_moves_users_only_to_the_new_server(void **state)
     assert_null(strstr(screen, "virtual node"));
 }
 
-static void a_crashed_server_gives_its_users_to_the_others(void **state)
+static void a_crashed_server_gives_its_users_to_the_others(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER "policy=consistent inter=500ms fall=1" USERS);
     run_until(2000);
     sampled_run_commands(&run, "kill y");
@@ -150,9 +146,8 @@ static void a_crashed_server_gives_its_users_to_the_others(void **state)
     assert_non_null(strstr(screen, "╌╌"));
 }
 
-static void the_hot_key_is_marked_on_the_server_that_gets_its_requests(void **state)
+static void the_hot_key_is_marked_on_the_server_that_gets_its_requests(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER
                          "policy=consistent; add client office on c to=lb op=http rate=0/s");
     run_until(1000);
@@ -172,9 +167,8 @@ static void the_hot_key_is_marked_on_the_server_that_gets_its_requests(void **st
     }
 }
 
-static void explore_follows_one_hash_to_its_server(void **state)
+static void explore_follows_one_hash_to_its_server(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER "policy=consistent" USERS);
     run_until(2000);
     draw(114, 9);
@@ -191,9 +185,8 @@ static void explore_follows_one_hash_to_its_server(void **state)
     assert_int_equal(strstr(row, "server ")[strlen("server ")], owner->name[0]);
 }
 
-static void an_even_load_does_not_hide_missing_sessions(void **state)
+static void an_even_load_does_not_hide_missing_sessions(void **)
 {
-    (void)state;
     sampled_run_commands(&run, BALANCER
                          "policy=roundrobin; add client users on a to=lb people=7 rate=100/s");
     run_until(2000);

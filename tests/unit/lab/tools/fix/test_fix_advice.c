@@ -19,9 +19,8 @@ static struct fix_search *assert_last_wins(const char *script, const char *loser
     return search;
 }
 
-static void a_quorum_beats_weaker_durability_even_if_it_costs_a_host(void **state)
+static void a_quorum_beats_weaker_durability_even_if_it_costs_a_host(void **)
 {
-    (void)state;
     struct fix_search *search = assert_last_wins(
         HOSTS "add postgres db on a synchronous_standby_names=one\n"
               "add postgres one on b replicaof=db\n"
@@ -32,9 +31,8 @@ static void a_quorum_beats_weaker_durability_even_if_it_costs_a_host(void **stat
     fix_search_close(search);
 }
 
-static void a_call_outside_the_transaction_beats_a_larger_pool(void **state)
+static void a_call_outside_the_transaction_beats_a_larger_pool(void **)
 {
-    (void)state;
     fix_search_close(
         assert_last_wins(HOSTS "add mysql db on a\nadd table orders on db\n"
                                "add server bank on b stack=tomcat external=50ms\n"
@@ -44,9 +42,8 @@ static void a_call_outside_the_transaction_beats_a_larger_pool(void **state)
                          "larger-pool", "call-outside-transaction"));
 }
 
-static void the_redis_timeout_leaves_connections_free(void **state)
+static void the_redis_timeout_leaves_connections_free(void **)
 {
-    (void)state;
     struct fix_search *search = assert_last_wins(
         HOSTS "add store redis on a\nadd mysql db on b\n"
               "add server api on app-1 stack=tomcat calls=db calls_op=select cache=redis\n" USERS
@@ -56,9 +53,8 @@ static void the_redis_timeout_leaves_connections_free(void **state)
     fix_search_close(search);
 }
 
-static void a_dead_letter_queue_beats_endless_retries(void **state)
+static void a_dead_letter_queue_beats_endless_retries(void **)
 {
-    (void)state;
     fix_search_close(assert_last_wins(
         HOSTS "add kafka log on a partitions=1\nadd server crm on b stack=tomcat\n"
               "route sync \"call crm\"\nadd client shop on phones to=log op=produce rate=20/s\n"
@@ -67,18 +63,16 @@ static void a_dead_letter_queue_beats_endless_retries(void **state)
         "redelivery", "dead-letter"));
 }
 
-static void a_small_saving_does_not_justify_a_new_spof(void **state)
+static void a_small_saving_does_not_justify_a_new_spof(void **)
 {
-    (void)state;
     fix_search_close(assert_last_wins(HOSTS
                                       "add server api on app-1 stack=tomcat service=20ms\n" USERS
                                       "rate=70/s\nat 30s burn app-1 70% for 20s\n",
                                       "server-alone", "bigger-host"));
 }
 
-static void a_new_server_copies_a_healthy_one(void **state)
+static void a_new_server_copies_a_healthy_one(void **)
 {
-    (void)state;
     const struct change changes[2] = {*catalog_find("server-alone")};
     struct fix_search *search =
         complete_search(HOSTS "add server one on a stack=tomcat\nadd server two on b stack=tomcat\n"
@@ -89,9 +83,8 @@ static void a_new_server_copies_a_healthy_one(void **state)
     fix_search_close(search);
 }
 
-static void endless_retries_end_the_search_early(void **unused)
+static void endless_retries_end_the_search_early(void **)
 {
-    (void)unused;
     struct fix_search *search = fix_search_open(fix_scenario_from_script(
         "machine a\nmachine b\nadd server web on a\n"
         "add client users on b to=web op=http rate=100/s retry=unlimited retry_delay=0s "

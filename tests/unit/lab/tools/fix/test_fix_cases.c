@@ -96,9 +96,7 @@ static void check_incident(void **state)
 }
 
 #define INCIDENT(incident)                                                                         \
-    {                                                                                              \
-        .name = #incident, .test_func = check_incident, .initial_state = &(incident)               \
-    }
+    {.name = #incident, .test_func = check_incident, .initial_state = &(incident)}
 
 int main(void)
 {

@@ -23,9 +23,8 @@ static void expect_output(const char *expected)
         fail_msg("expected \"%s\" in:\n%s", expected, output);
 }
 
-static void every_outcome_gets_a_sentence(void **unused)
+static void every_outcome_gets_a_sentence(void **)
 {
-    (void)unused;
     assert_int_equal(fix(REDIS CUT, ""), 1);
     expect_output("This system has no client");
     assert_int_equal(fix(REDIS CUT, "--apply 1"), 1);
@@ -43,9 +42,8 @@ static void every_outcome_gets_a_sentence(void **unused)
     expect_output("Cause: ");
 }
 
-static void a_file_without_a_fault_gets_the_worst_power_cut(void **unused)
+static void a_file_without_a_fault_gets_the_worst_power_cut(void **)
 {
-    (void)unused;
     assert_int_equal(fix(ORDERS "machine c\nadd store idle on c\n", ""), 0);
     expect_output("loses power for 60 s");
     expect_output("The other hosts: c (no impact on users).");
@@ -53,9 +51,8 @@ static void a_file_without_a_fault_gets_the_worst_power_cut(void **unused)
     expect_output("Nobody repairs the fault");
 }
 
-static void data_that_is_lost_at_the_instant_of_the_fault_counts(void **unused)
+static void data_that_is_lost_at_the_instant_of_the_fault_counts(void **)
 {
-    (void)unused;
     assert_int_equal(
         fix("machine a\nmachine b\nadd store r on a\nadd client u on b to=r op=set rate=2/s\n" CUT,
             ""),
@@ -70,9 +67,8 @@ static json_int_t get_count(json_t *object, const char *field)
     return json_integer_value(json_object_get(object, field));
 }
 
-static void the_json_ranks_the_rows_that_apply_takes(void **unused)
+static void the_json_ranks_the_rows_that_apply_takes(void **)
 {
-    (void)unused;
     static const char *const numbers[] = {"lost",  "failed",     "logged_out", "slow",
                                           "wrong", "downtime_s", "monthly_usd"};
     assert_int_equal(fix(ORDERS CUT, "--json --seed 7 --set u.rate=10/s"), 0);
@@ -93,9 +89,8 @@ static void the_json_ranks_the_rows_that_apply_takes(void **unused)
     json_decref(result);
 }
 
-static void the_page_says_what_happens_what_to_buy_and_what_it_costs(void **unused)
+static void the_page_says_what_happens_what_to_buy_and_what_it_costs(void **)
 {
-    (void)unused;
     assert_int_equal(fix("# Assumed: 2 *cores*\n" SHOP, "--markdown"), 0);
     expect_output("\n- 2 \\*cores\\*\n");
     expect_output("# r loses power for 60 s\n");
@@ -113,9 +108,8 @@ static void the_page_says_what_happens_what_to_buy_and_what_it_costs(void **unus
     expect_output("confirmed the recommendation");
 }
 
-static void the_page_leads_to_a_checklist_with_the_simulated_values(void **unused)
+static void the_page_leads_to_a_checklist_with_the_simulated_values(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O checklist redis-save-rule seconds=10 redis-min-replicas lag=7"), 0);
     expect_output("--save 10 1");
     expect_output("min-replicas-max-lag 7");
@@ -123,9 +117,8 @@ static void the_page_leads_to_a_checklist_with_the_simulated_values(void **unuse
     expect_output("nothing");
 }
 
-static void the_chart_of_a_queue_counts_processed_messages(void **unused)
+static void the_chart_of_a_queue_counts_processed_messages(void **)
 {
-    (void)unused;
     assert_int_equal(fix("machine a\nmachine b\nadd rabbitmq q on a\nadd worker w on b from=q\n"
                          "add client u on b to=q rate=5/s\n" CUT,
                          "--markdown --svg $T/chart.svg && cat $T/chart.svg"),
@@ -134,9 +127,8 @@ static void the_chart_of_a_queue_counts_processed_messages(void **unused)
     expect_output("Messages processed per second");
 }
 
-static void wrong_arguments_are_refused(void **unused)
+static void wrong_arguments_are_refused(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {{"--json --markdown", "cannot be used together"},
                                           {"--apply 0", "out of range"},
                                           {"--apply 999", "out of range"},

@@ -142,9 +142,8 @@ static uint32_t check_search(const struct fix_search *search)
     return count;
 }
 
-static void every_row_is_true(void **unused)
+static void every_row_is_true(void **)
 {
-    (void)unused;
     const uint64_t first = read_option("OUTAGE_FIRST_SEED", 4);
     uint32_t helpful_rows = 0;
     const uint64_t end = first + read_option("OUTAGE_STATES", 1);

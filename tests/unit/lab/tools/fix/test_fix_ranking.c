@@ -60,9 +60,8 @@ static enum fix_verdict judge(struct impact without, struct impact with)
     return rows[0]->verdict;
 }
 
-static void small_differences_are_ties(void **unused)
+static void small_differences_are_ties(void **)
 {
-    (void)unused;
     assert_int_equal(judge(IMPACT(.failed = 1000), IMPACT(.failed = 901)), FIX_NO_HELP);
     assert_int_equal(judge(IMPACT(.failed = 1000), IMPACT(.failed = 890)), FIX_HELPS);
     assert_int_equal(judge(IMPACT(.failed = 1000), IMPACT(.failed = 1100)), FIX_NO_HELP);
@@ -71,9 +70,8 @@ static void small_differences_are_ties(void **unused)
     assert_int_equal(judge(IMPACT(.failed = 12), IMPACT(0)), FIX_HELPS);
 }
 
-static void each_column_is_judged(void **unused)
+static void each_column_is_judged(void **)
 {
-    (void)unused;
     assert_int_equal(judge(IMPACT(.failed = 5000, .logged_out = 100), IMPACT(.failed = 5000)),
                      FIX_HELPS);
     assert_int_equal(
@@ -82,9 +80,8 @@ static void each_column_is_judged(void **unused)
     assert_int_equal(judge(IMPACT(.failed = 5000), IMPACT(.failed = 100, .slow = 900)), FIX_HELPS);
 }
 
-static void turning_users_away_is_a_trade(void **unused)
+static void turning_users_away_is_a_trade(void **)
 {
-    (void)unused;
     assert_int_equal(judge(IMPACT(.lost = 3000), IMPACT(.lost = 130, .failed = 3000)), FIX_TRADE);
     assert_int_equal(rows[0]->improved, IMPACT_LOST);
     assert_int_equal(rows[0]->worsened, IMPACT_FAILED);
@@ -99,9 +96,8 @@ static void turning_users_away_is_a_trade(void **unused)
     assert_int_equal(judge(IMPACT(.lost = 3), IMPACT(.failed = 3000)), FIX_WORSE);
 }
 
-static void a_system_that_stays_down_does_not_simply_help(void **unused)
+static void a_system_that_stays_down_does_not_simply_help(void **)
 {
-    (void)unused;
     assert_int_equal(judge(IMPACT(.failed = 900), IMPACT(.failed = 500, .is_down = true)),
                      FIX_TRADE);
     assert_int_equal(rows[0]->worsened, IMPACT_DOWNTIME);
@@ -111,9 +107,8 @@ static void a_system_that_stays_down_does_not_simply_help(void **unused)
                      FIX_HELPS);
 }
 
-static void losing_data_does_not_win(void **unused)
+static void losing_data_does_not_win(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 5000));
     add("drops", 0, IMPACT(.lost = 200));
     add("waits", 1, IMPACT(.failed = 3000));
@@ -121,9 +116,8 @@ static void losing_data_does_not_win(void **unused)
     assert_int_equal(judge(IMPACT(.failed = 5000), IMPACT(.lost = 600)), FIX_WORSE);
 }
 
-static void a_row_goes_below_a_cheaper_or_smaller_one_that_is_as_good(void **unused)
+static void a_row_goes_below_a_cheaper_or_smaller_one_that_is_as_good(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 3000));
     add("server", 1, IMPACT(.failed = 480));
     add("large", 0, IMPACT(.failed = 500))->size = 9;
@@ -133,9 +127,8 @@ static void a_row_goes_below_a_cheaper_or_smaller_one_that_is_as_good(void **unu
     assert_table("best small large server");
 }
 
-static void the_best_free_row_is_always_visible(void **unused)
+static void the_best_free_row_is_always_visible(void **)
 {
-    (void)unused;
     static const char *const ids[] = {"a", "b", "c", "d", "e", "f"};
     begin(IMPACT(.failed = 3000));
     for (uint64_t i = 0; i < 6; i++)
@@ -145,9 +138,8 @@ static void the_best_free_row_is_always_visible(void **unused)
     assert_ptr_equal(ranking.best_free, &free_change->row);
 }
 
-static void a_bundle_must_beat_its_parts_if_only_at_twice_the_load(void **unused)
+static void a_bundle_must_beat_its_parts_if_only_at_twice_the_load(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 2500));
     struct fix_candidate *bundle = add("bundle", 0, IMPACT(.failed = 527));
     struct fix_candidate *part = add("part", 0, IMPACT(.failed = 522));
@@ -167,9 +159,8 @@ static void a_bundle_must_beat_its_parts_if_only_at_twice_the_load(void **unused
     assert_table("bundle part");
 }
 
-static void all_three_seeds_must_agree(void **unused)
+static void all_three_seeds_must_agree(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 1000));
     const struct fix_candidate *steady = add("steady", 0, IMPACT(.failed = 500));
     struct fix_candidate *lucky = add("lucky", 0, IMPACT(.failed = 100));
@@ -189,9 +180,8 @@ static void all_three_seeds_must_agree(void **unused)
     assert_int_equal(unlucky->row.verdict, FIX_NO_HELP);
 }
 
-static void a_row_that_harms_the_healthy_system_never_helps(void **unused)
+static void a_row_that_harms_the_healthy_system_never_helps(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 5000));
     struct fix_candidate *early = add("early", 0, IMPACT(.logged_out = 300));
     struct fix_candidate *late = add("late", 0, IMPACT(.failed = 100));
@@ -208,18 +198,16 @@ static void a_row_that_harms_the_healthy_system_never_helps(void **unused)
     assert_true(late->row.harms_healthy_system);
 }
 
-static void a_smoother_start_is_no_help_against_the_fault(void **unused)
+static void a_smoother_start_is_no_help_against_the_fault(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 100));
     baseline.trials->before_fault.lost = baseline.trials->impact.lost = 40;
     add("smoother", 0, IMPACT(.failed = 100));
     assert_table("");
 }
 
-static void an_autoscaler_costs_its_peak(void **unused)
+static void an_autoscaler_costs_its_peak(void **)
 {
-    (void)unused;
     begin(IMPACT(.failed = 5000));
     add("autoscaler", 0, IMPACT(.failed = 100))->trials->peak_cents = 9600;
     assert_table("autoscaler");

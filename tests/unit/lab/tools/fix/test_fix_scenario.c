@@ -73,7 +73,7 @@ static struct impact run_world(const struct fix_scenario *scenario, const struct
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-static void a_file_keeps_its_faults_and_ends_a_minute_after_the_repair(void **state)
+static void a_file_keeps_its_faults_and_ends_a_minute_after_the_repair(void **)
 {
     static const char *const cases[][4] = {
         {"at 30s power-cut redis-1\nat 90s power-on redis-1\nrun 240s\nprint users.sent\n",
@@ -117,7 +117,6 @@ static void a_file_keeps_its_faults_and_ends_a_minute_after_the_repair(void **st
          "at 40s set web calls=cache,cache calls_op=get,set\nrun 160s\n",
          "Each of web and lb is killed", "web, lb 강제 종료"},
         {"run 10s\n", "run 150s\n", "No fault", "장애 없음"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char script[1000];
         text_printf(&TEXT(script), SHOP "%s", cases[i][0]);
@@ -129,7 +128,7 @@ static void a_file_keeps_its_faults_and_ends_a_minute_after_the_repair(void **st
     }
 }
 
-static void a_scenario_names_what_was_hit_and_its_variations(void **state)
+static void a_scenario_names_what_was_hit_and_its_variations(void **)
 {
     struct fix_scenario *scenario = read_script(
         "# ko: 가게\nworld \"A shop\"\nseed 7\n" SHOP
@@ -137,7 +136,6 @@ static void a_scenario_names_what_was_hit_and_its_variations(void **state)
     const struct world *world = fix_scenario_world(scenario);
     const char *hosts[4];
     char load[80];
-    (void)state;
     assert_int_equal(scenario->areas, CHANGE_AREA_APP | CHANGE_AREA_REDIS | CHANGE_AREA_LOAD);
     assert_string_equal(name_of(world, scenario->targets[0]), "web");
     assert_string_equal(name_of(world, scenario->targets[1]), "cache");
@@ -161,13 +159,12 @@ static void a_scenario_names_what_was_hit_and_its_variations(void **state)
     fix_scenario_free(scenario);
 }
 
-static void a_bad_file_gets_an_error_with_its_line(void **state)
+static void a_bad_file_gets_an_error_with_its_line(void **)
 {
     static const char *const lines[] = {"at 30s kill wbe",     "at 30s cut app-1 nowhere",
                                         "at soon kill web",    "explode web",
                                         "add store x on none", "at 30s pause web four 5s",
                                         "at 30s burn app-1",   "at 30s set web nothing=1"};
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         char script[1000];
         struct error error = {0};
@@ -201,9 +198,8 @@ static void check_played(struct fix_scenario *scenario, const char *in_system, c
     fix_scenario_free(scenario);
 }
 
-static void a_sandbox_gives_its_latest_incident_after_a_warm_up(void **state)
+static void a_sandbox_gives_its_latest_incident_after_a_warm_up(void **)
 {
-    (void)state;
     check_played(PLAY("run 1s", "power-cut redis-1", "run 20.04s", "machine app-2",
                       "add server web-2 on app-2", "set lb to=web,web-2", "tell lb \"show stat\"",
                       "power-on redis-1"),
@@ -225,13 +221,12 @@ static void a_sandbox_gives_its_latest_incident_after_a_warm_up(void **state)
                  "maxThreads=7", "at 30s pause web for 5s\nrun 95s\n");
 }
 
-static void a_rewind_keeps_the_faults_that_lie_ahead(void **state)
+static void a_rewind_keeps_the_faults_that_lie_ahead(void **)
 {
     const struct session_options options = {.branches = true, .history_bytes = 1 << 24};
     struct error error = {0};
     struct session *session = session_open(SHOP, strlen(SHOP), &options, &error);
     static const char *const lines[] = {"run 5s", "kill web", "run 9s", "start web", "rewind 8s"};
-    (void)state;
     session_build(session);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         assert_true(session_line(session, lines[i], &error));
@@ -246,11 +241,10 @@ static void append_line(void *user, const char *line)
     text_printf(user, "%s\n", line);
 }
 
-static void a_shared_run_gives_the_faults_that_were_typed(void **state)
+static void a_shared_run_gives_the_faults_that_were_typed(void **)
 {
     char script[2000];
     struct session *session = open_script(SHOP);
-    (void)state;
     static const char *const lines[] = {"run 2s", "kill cache", "run 7s", "start cache"};
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         assert_true(session_line(session, lines[i], &(struct error){0}));
@@ -281,9 +275,8 @@ static uint64_t failures_with_copy(const char *faults)
     return 100 * after / before;
 }
 
-static void a_copy_shares_the_bugs_of_its_original(void **state)
+static void a_copy_shares_the_bugs_of_its_original(void **)
 {
-    (void)state;
     assert_true(failures_with_copy("at 30s crash-after web 10s\nrun 90s\n") >= 90);
     assert_true(failures_with_copy("at 30s fail-answers web 100% for 30s\n") >= 90);
     assert_true(failures_with_copy("at 30s leak web 500MB/s\nrun 90s\n") >= 90);
@@ -291,17 +284,15 @@ static void a_copy_shares_the_bugs_of_its_original(void **state)
     assert_true(failures_with_copy("at 30s deploy web external=9s\nrun 90s\n") >= 90);
 }
 
-static void a_copy_is_on_the_same_side_of_a_partition(void **state)
+static void a_copy_is_on_the_same_side_of_a_partition(void **)
 {
-    (void)state;
     assert_true(failures_with_copy("at 30s cut edge-1 web\nat 60s heal edge-1~web\n") >= 90);
     assert_true(failures_with_copy("at 30s cut redis-1 -> app-1\nat 60s heal all\n") >= 90);
     assert_true(failures_with_copy("at 30s set app-1~edge-1 loss=100%\nrun 90s\n") >= 90);
 }
 
-static void a_copy_survives_the_loss_of_its_original(void **state)
+static void a_copy_survives_the_loss_of_its_original(void **)
 {
-    (void)state;
     assert_true(failures_with_copy("at 30s kill web\nat 60s start web\n") <= 10);
     assert_true(failures_with_copy("at 30s power-cut app-1\nat 60s power-on app-1\n") <= 10);
     assert_true(failures_with_copy("at 30s isolate app-1\nat 60s heal app-1\n") <= 10);
@@ -323,9 +314,8 @@ static uint64_t failures_with_change(const char *id, const char *lines)
     return 100 * after / before;
 }
 
-static void a_new_pod_shares_bugs_and_partitions_too(void **state)
+static void a_new_pod_shares_bugs_and_partitions_too(void **)
 {
-    (void)state;
     assert_true(failures_with_change("server-alone",
                                      AUTOSCALER "at 30s fail-answers web 100% for 30s\n") >= 90);
     assert_true(failures_with_change("server-alone",
@@ -333,20 +323,18 @@ static void a_new_pod_shares_bugs_and_partitions_too(void **state)
     assert_true(failures_with_change("server-alone", AUTOSCALER "at 30s kill web\n") <= 50);
 }
 
-static void a_restart_policy_may_be_faster_than_the_repair(void **state)
+static void a_restart_policy_may_be_faster_than_the_repair(void **)
 {
-    (void)state;
     assert_true(failures_with_change("restart-policy", "at 30s kill web\nat 90s start web\n") <=
                 30);
 }
 
-static void a_needless_repair_is_skipped_only_if_it_was_scheduled(void **state)
+static void a_needless_repair_is_skipped_only_if_it_was_scheduled(void **)
 {
     struct session *session =
         open_script(SHOP "set web restart=always\nat 1s kill web\nat 20s start web\n"
                          "at 20s resume web && power-on app-1 && mend web\nrun 21s\n");
     struct error error = {0};
-    (void)state;
     assert_int_equal(session_finish(session, TIME_NEVER), SESSION_WAITING);
     assert_false(session_line(session, "start web", &error));
     assert_ptr_equal(error.id, ERROR_IS_UP);

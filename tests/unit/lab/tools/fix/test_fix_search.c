@@ -45,9 +45,8 @@ static const struct change changes[] = {{.id = "threads", .plan = plan_threads},
                                         {0}};
 static const struct change useless_changes[] = {{.id = "threads", .plan = plan_threads}, {0}};
 
-static void false_winners_are_exposed(void **unused)
+static void false_winners_are_exposed(void **)
 {
-    (void)unused;
     struct fix_search *search = complete_search(SHOP KILL, changes);
     const struct fix_result *result = fix_search_get_result(search);
     assert_int_equal(result->outcome, FIX_FOUND);
@@ -67,9 +66,8 @@ static void false_winners_are_exposed(void **unused)
     fix_search_close(search);
 }
 
-static void no_change_may_change_the_question(void **unused)
+static void no_change_may_change_the_question(void **)
 {
-    (void)unused;
     static const char *const cheats[] = {
         "set users rate=1/s\n",   "set users timeout=60s\n", "set users people=2\n",
         "set web service=1ms\n",  "set web sessions=no\n",   "set web calls=\"\"\n",
@@ -89,9 +87,8 @@ static void no_change_may_change_the_question(void **unused)
     fix_search_close(search);
 }
 
-static void slices_and_threads_give_the_same_table(void **unused)
+static void slices_and_threads_give_the_same_table(void **)
 {
-    (void)unused;
     struct fix_search *sliced = open_search(SHOP KILL, (struct fix_options){.changes = changes});
     struct fix_search *threaded = open_search(SHOP KILL, (struct fix_options){.changes = changes});
     while (fix_search_step(sliced))
@@ -123,18 +120,16 @@ static void assert_outcome(const char *script, uint64_t max_events, enum fix_out
     fix_search_close(search);
 }
 
-static void each_dead_end_has_its_outcome(void **unused)
+static void each_dead_end_has_its_outcome(void **)
 {
-    (void)unused;
     assert_outcome("machine app-1\nadd server web on app-1\n" KILL, 0, FIX_NO_CLIENT);
     assert_outcome(SHOP "machine spare\nat 30s power-cut spare\n", 0, FIX_NO_HARM);
     assert_outcome(SHOP KILL, 0, FIX_NO_CURE);
     assert_outcome(SHOP KILL, 1000, FIX_RAN_AWAY);
 }
 
-static void a_trial_that_runs_away_is_stopped(void **unused)
+static void a_trial_that_runs_away_is_stopped(void **)
 {
-    (void)unused;
     static const struct change retries[] = {{.id = "retries", .plan = plan_endless_retries}, {0}};
     struct fix_search *search =
         open_search(SHOP KILL, (struct fix_options){.changes = retries, .max_events = 100000});
@@ -145,9 +140,8 @@ static void a_trial_that_runs_away_is_stopped(void **unused)
     fix_search_close(search);
 }
 
-static void without_faults_the_worst_power_cut_is_the_question(void **unused)
+static void without_faults_the_worst_power_cut_is_the_question(void **)
 {
-    (void)unused;
     struct fix_search *search = complete_search(SHOP, useless_changes);
     const struct fix_result *result = fix_search_get_result(search);
     assert_true(result->scenario->has_fault);

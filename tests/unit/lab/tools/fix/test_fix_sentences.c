@@ -33,9 +33,8 @@ static struct fix_result make_result(struct impact baseline, const struct fix_ro
                                .row_count = row_count};
 }
 
-static void the_headline_leads_with_the_largest_gain(void **unused)
+static void the_headline_leads_with_the_largest_gain(void **)
 {
-    (void)unused;
     static const struct {
         struct impact before, after;
         int64_t cents;
@@ -97,9 +96,8 @@ static void the_headline_leads_with_the_largest_gain(void **unused)
     }
 }
 
-static void a_trade_says_what_gets_worse(void **unused)
+static void a_trade_says_what_gets_worse(void **)
 {
-    (void)unused;
     struct fix_row row = {.change = &aof,
                           .impact = {.lost = 130, .failed = 3036},
                           .verdict = FIX_TRADE,
@@ -118,9 +116,8 @@ static void a_trade_says_what_gets_worse(void **unused)
                            "but increases failed requests in some runs"));
 }
 
-static void the_headline_says_what_the_money_buys(void **unused)
+static void the_headline_says_what_the_money_buys(void **)
 {
-    (void)unused;
     const struct impact outage = {.failed = 600, .downtime_ns = 60 * SECOND_NS};
     const struct fix_row paid = {.change = &threads,
                                  .impact = {.failed = 70, .downtime_ns = 7 * SECOND_NS},
@@ -137,9 +134,8 @@ static void the_headline_says_what_the_money_buys(void **unused)
                         "For free, \"Turn on the AOF\" cuts lost writes from 300 to 0.");
 }
 
-static void blocks_get_the_values_of_the_system(void **unused)
+static void blocks_get_the_values_of_the_system(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"hikari-pool", "hikari-pool size=50"},
         {"redis-save-rule", "redis-save-rule seconds=10"},
@@ -160,9 +156,8 @@ static void blocks_get_the_values_of_the_system(void **unused)
     fix_scenario_free(own);
 }
 
-static void the_table_has_only_the_columns_and_rows_that_matter(void **unused)
+static void the_table_has_only_the_columns_and_rows_that_matter(void **)
 {
-    (void)unused;
     const struct fix_row best = {.change = &aof, .impact = {.failed = 5}};
     const struct fix_row worse = {.change = &aof, .impact = {.slow = 7}, .verdict = FIX_WORSE};
     const struct fix_row tempting = {.change = &threads, .verdict = FIX_NO_HELP};
@@ -180,9 +175,8 @@ static void the_table_has_only_the_columns_and_rows_that_matter(void **unused)
         "stopped");
 }
 
-static void the_drawback_of_a_trade_adds_to_the_headline(void **unused)
+static void the_drawback_of_a_trade_adds_to_the_headline(void **)
 {
-    (void)unused;
     const struct fix_row row = {.change = &aof,
                                 .impact = {.slow = 900, .downtime_ns = 12 * SECOND_NS},
                                 .verdict = FIX_TRADE,
@@ -193,9 +187,8 @@ static void the_drawback_of_a_trade_adds_to_the_headline(void **unused)
     assert_string_equal(output, "Downtime grows from 0 s to 12 s. Writes cost more.");
 }
 
-static void a_system_that_runs_away_gets_a_sentence(void **unused)
+static void a_system_that_runs_away_gets_a_sentence(void **)
 {
-    (void)unused;
     struct fix_search *search =
         open_search(SYSTEM "at 30s kill r\n", (struct fix_options){.max_events = 100});
     fix_search_run(search, 1, NULL, NULL);
@@ -204,16 +197,14 @@ static void a_system_that_runs_away_gets_a_sentence(void **unused)
     fix_search_close(search);
 }
 
-static int open_scenario(void **unused)
+static int open_scenario(void **)
 {
-    (void)unused;
     scenario = fix_scenario_from_script(SYSTEM "at 30s kill r\n", &(struct error){0});
     return scenario == NULL;
 }
 
-static int close_scenario(void **unused)
+static int close_scenario(void **)
 {
-    (void)unused;
     fix_scenario_free(scenario);
     return 0;
 }

@@ -30,9 +30,8 @@ static const char haproxy_cfg[] = "global\n"
                                   "    option redispatch\n"
                                   "    server api1 10.0.0.3:8080 check ssl verify none\n";
 
-static void a_haproxy_cfg_keeps_its_values(void **unused)
+static void a_haproxy_cfg_keeps_its_values(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg", haproxy_cfg, "--with-client"), 0);
     assert_line("add server web1 on web1-host");
     assert_line("add balancer www on haproxy-1 to=web1,web2,old weights=3,1,1 backup=old "
@@ -49,9 +48,8 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
 }
 
 /* The balancer's client sees failures once the servers are killed. */
-static void the_client_is_served_until_all_servers_are_down(void **unused)
+static void the_client_is_served_until_all_servers_are_down(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg", haproxy_cfg, "--with-client --lang ko > my.lab"), 0);
     assert_int_equal(sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.failed == 0';"
                         "echo 'expect visitors.acked > 300'; echo 'kill web1'; echo 'kill web2'; "
@@ -60,9 +58,8 @@ static void the_client_is_served_until_all_servers_are_down(void **unused)
                      0);
 }
 
-static void a_tcp_backend_is_imported_as_redis(void **unused)
+static void a_tcp_backend_is_imported_as_redis(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
                                "listen redis\n  mode tcp\n  bind *:6379\n  option tcp-check\n"
                                "  tcp-check send PING\\r\\n\n"
@@ -79,9 +76,8 @@ static void a_tcp_backend_is_imported_as_redis(void **unused)
     assert_line("#   add client orders on app to=redis op=set rate=200/s start=5s");
 }
 
-static void invalid_haproxy_lines_are_reported_with_their_position(void **unused)
+static void invalid_haproxy_lines_are_reported_with_their_position(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
                                "listen a\n  timeout connect 5min\n  balance fastest\n"
                                "  server x 1:80 check inter \"2s\n  server y\n",
@@ -93,9 +89,8 @@ static void invalid_haproxy_lines_are_reported_with_their_position(void **unused
 }
 
 /* The import explains how a simulated retry behaves where the file asks for something else. */
-static void differences_in_haproxy_retries_are_explained(void **unused)
+static void differences_in_haproxy_retries_are_explained(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
                                "listen a\n  balance source\n  hash-type consistent\n"
                                "  option redispatch 1\n  server x 10.0.0.1:80\n",
@@ -109,9 +104,8 @@ static void differences_in_haproxy_retries_are_explained(void **unused)
                 "cookie, the last retry goes to another server");
 }
 
-static void haproxy_keeps_its_queue_and_client_timeouts(void **unused)
+static void haproxy_keeps_its_queue_and_client_timeouts(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
                                "listen a\n  timeout queue 7s\n  timeout client 20s\n"
                                "  server x 10.0.0.1:80 maxconn 2\n",
@@ -121,9 +115,8 @@ static void haproxy_keeps_its_queue_and_client_timeouts(void **unused)
     assert_non_null(strstr(output, " client_keepalive_timeout=20s "));
 }
 
-static void the_haproxy_hash_ring_uses_the_server_ids(void **unused)
+static void the_haproxy_hash_ring_uses_the_server_ids(void **)
 {
-    (void)unused;
     static const char *const cases[][3] = {{"id 1", "id 2", " server_ids=fixed"},
                                            {"id 10", "id 20", " server_ids=fixed"},
                                            {"id 1", "", ""}};
@@ -165,9 +158,8 @@ static const char compose_yaml[] =
     "    image: redis\n"
     "    command: [redis-server, --replicaof, cache, '6379']\n";
 
-static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
+static void a_compose_file_keeps_its_flags_files_and_calls(void **)
 {
-    (void)unused;
     write_file("redis.conf", "appendonly yes\n");
     assert_int_equal(import_as("compose.yaml", compose_yaml, "--with-client"), 0);
     assert_line(
@@ -181,9 +173,8 @@ static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
     assert_line("add client visitors on users to=proxy op=http rate=200/s");
 }
 
-static void requests_fail_when_the_imported_redis_is_killed(void **unused)
+static void requests_fail_when_the_imported_redis_is_killed(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("compose.yaml", compose_yaml, "--with-client --lang ko > my.lab"),
                      0);
     assert_int_equal(sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.failed == 0';"
@@ -192,9 +183,8 @@ static void requests_fail_when_the_imported_redis_is_killed(void **unused)
                      0);
 }
 
-static void sentinels_and_queues_get_suggested_clients(void **unused)
+static void sentinels_and_queues_get_suggested_clients(void **)
 {
-    (void)unused;
     assert_int_equal(
         import_as("compose.yaml",
                   "services:\n"
@@ -217,9 +207,8 @@ static void sentinels_and_queues_get_suggested_clients(void **unused)
 }
 
 /* A missing line means the real program's default, which differs from the simulated monitor's. */
-static void a_monitor_uses_the_intervals_from_its_config_files(void **unused)
+static void a_monitor_uses_the_intervals_from_its_config_files(void **)
 {
-    (void)unused;
     static const char text[] =
         "services:\n"
         "  cache: {image: redis}\n"
@@ -257,9 +246,8 @@ static void a_monitor_uses_the_intervals_from_its_config_files(void **unused)
 
 /* --- Files that a Compose file refers to ------------------------------------------------------ */
 
-static void variables_come_from_the_shell_and_from_files(void **unused)
+static void variables_come_from_the_shell_and_from_files(void **)
 {
-    (void)unused;
     static const char text[] =
         "services:\n"
         "  cache:\n"
@@ -288,9 +276,8 @@ static void variables_come_from_the_shell_and_from_files(void **unused)
     assert_line("add store pasted on pasted-host appendonly=yes restart_by=docker");
 }
 
-static void other_compose_files_are_read_with_their_own_positions(void **unused)
+static void other_compose_files_are_read_with_their_own_positions(void **)
 {
-    (void)unused;
     static const char text[] = "include:\n"
                                "  - part.yaml\n"
                                "  - {path: [gone.yaml, pipe]}\n"
@@ -322,9 +309,8 @@ static void other_compose_files_are_read_with_their_own_positions(void **unused)
 
 /* Bitnami's image looks for configuration files by itself, whereas Redis reads only the one that
  * its command names. */
-static void a_mounted_redis_conf_applies_only_if_it_is_read(void **unused)
+static void a_mounted_redis_conf_applies_only_if_it_is_read(void **)
 {
-    (void)unused;
     write_file("redis.conf", "maxmemory 5mb\n");
     assert_int_equal(
         import_as("compose.yaml",
@@ -345,9 +331,8 @@ static void a_mounted_redis_conf_applies_only_if_it_is_read(void **unused)
 
 /* A service's address expands to each replica once, and targets that cannot be balanced are
  * omitted. */
-static void a_mounted_haproxy_cfg_resolves_to_compose_services(void **unused)
+static void a_mounted_haproxy_cfg_resolves_to_compose_services(void **)
 {
-    (void)unused;
     write_file("haproxy.cfg", "defaults\n"
                               "  mode http\n"
                               "listen www\n"
@@ -380,9 +365,8 @@ static void a_mounted_haproxy_cfg_resolves_to_compose_services(void **unused)
 }
 
 /* Includes a YAML bomb, whose ten lines expand exponentially. */
-static void invalid_yaml_is_rejected_with_its_position(void **unused)
+static void invalid_yaml_is_rejected_with_its_position(void **)
 {
-    (void)unused;
     char bomb[1024] = "services:\n  a0: &a0 {image: redis}\n", deep[400] = "services: ";
     for (int i = 1; i < 10; i++)
         snprintf(bomb + strlen(bomb), 80, "  a%d: &a%d {a: *a%d, b: *a%d, c: *a%d, d: *a%d}\n", i,
@@ -399,15 +383,13 @@ static void invalid_yaml_is_rejected_with_its_position(void **unused)
     assert_line("compose.yaml:2:10: the alias *a refers to itself; remove it");
 }
 
-static int folder_make(void **unused)
+static int folder_make(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : -1;
 }
 
-static int folder_remove(void **unused)
+static int folder_remove(void **)
 {
-    (void)unused;
     return sh("rm -f haproxy.cfg compose.yaml redis.conf my.lab .env other.env part.yaml mine.yml "
               "pager.yml pipe && "
               "rmdir \"$PWD\"") == 0

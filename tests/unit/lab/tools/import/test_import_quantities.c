@@ -19,7 +19,7 @@ static void assert_row(const struct row *row, const char *file, const char *loca
         fail_msg("`%s` gave:\n%s", row->setting, output);
 }
 
-static void compose_values_are_read_or_named(void **unused)
+static void compose_values_are_read_or_named(void **)
 {
     static const char no_limits[] = "machine app-host\n", one[] = "add server app on",
                       no_grace[] = "restart_by=docker\n";
@@ -60,7 +60,6 @@ static void compose_values_are_read_or_named(void **unused)
         {"ports: ['80:${OUTAGE_UNSET}']", one, UNREADABLE},
         {"ports: [{target: 80, published: ８０}]", one, UNREADABLE},
         {"healthcheck: {interval: abc}", "app: healthcheck", NULL}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char file[400];
         snprintf(file, sizeof file, "services:\n  app:\n    image: example/app\n    %s\n",
@@ -69,7 +68,7 @@ static void compose_values_are_read_or_named(void **unused)
     }
 }
 
-static void kubernetes_values_are_read_or_named(void **unused)
+static void kubernetes_values_are_read_or_named(void **)
 {
     static const char no_limits[] = "machine app-host\n", one[] = "add server app on";
 #define SPEC(spec, pod, container)                                                                 \
@@ -92,7 +91,6 @@ static void kubernetes_values_are_read_or_named(void **unused)
         {SPEC("replicas: two, ", "", ""), one, UNREADABLE},
         {SPEC("replicas: '${N}', ", "", ""), one, UNREADABLE},
         {SPEC("replicas: 40, ", "", ""), one, "so the model uses 16"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char file[600];
         snprintf(file, sizeof file,
@@ -102,15 +100,13 @@ static void kubernetes_values_are_read_or_named(void **unused)
     }
 }
 
-static int folder_make(void **unused)
+static int folder_make(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : -1;
 }
 
-static int folder_remove(void **unused)
+static int folder_remove(void **)
 {
-    (void)unused;
     return sh("rm f.yaml") == 0 ? remove(folder) : -1;
 }
 

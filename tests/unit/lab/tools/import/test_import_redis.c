@@ -7,9 +7,8 @@
 
 #define NOT_SIMULATED "is not supported; "
 
-static void old_setting_names_are_accepted(void **unused)
+static void old_setting_names_are_accepted(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("redis.conf",
                                "min-slaves-to-write 1\nmin-slaves-max-lag 5\nslave-priority 0\n"
                                "slave-serve-stale-data no\nrepl-ping-slave-period 3\n"
@@ -28,9 +27,8 @@ static void old_setting_names_are_accepted(void **unused)
     assert_line("4) \"7\"");
 }
 
-static void an_unsimulated_value_becomes_the_nearest_one(void **unused)
+static void an_unsimulated_value_becomes_the_nearest_one(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("redis.conf",
                                "maxmemory-policy Volatile-TTL\nmaxmemory-samples 100\n"
                                "lfu-log-factor 5",
@@ -42,9 +40,8 @@ static void an_unsimulated_value_becomes_the_nearest_one(void **unused)
                 "64 is the nearest supported value");
 }
 
-static void a_template_variable_gets_its_default(void **unused)
+static void a_template_variable_gets_its_default(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("redis.conf",
                                "maxmemory ${MEMORY:-64mb}\nappendonly $LOG\n"
                                "requirepass ${PASSWORD}\nmaxmemory-policy {{ policy }}\n",
@@ -58,9 +55,8 @@ static void a_template_variable_gets_its_default(void **unused)
     assert_line("add sentinel s3 on sentinel-3 watch=m quorum=2");
 }
 
-static void limits_of_all_classes_may_share_one_line(void **unused)
+static void limits_of_all_classes_may_share_one_line(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("redis.conf",
                                "client-output-buffer-limit normal 0 0 0 slave 512mb 128mb 60 "
                                "pubsub 32mb 8mb 60\nclient-output-buffer-limit pubsub 1mb 1mb 5\n",
@@ -79,9 +75,8 @@ static void limits_of_all_classes_may_share_one_line(void **unused)
 
 /* --- Included files and Windows encodings ----------------------------------------------------- */
 
-static void included_lines_apply_at_the_position_of_the_include(void **unused)
+static void included_lines_apply_at_the_position_of_the_include(void **)
 {
-    (void)unused;
     write_file("a.inc", "maxmemory 2mb\nappendonly yes\nfoo bar\n");
     write_file("b.inc", "maxmemory 3mb\n");
     static const char conf[] = "save 900 1\nmaxmemory 1mb\nappendonly no\ninclude ?.inc\n"
@@ -106,9 +101,8 @@ static void included_lines_apply_at_the_position_of_the_include(void **unused)
         "includes itself");
 }
 
-static void windows_text_encodings_are_accepted(void **unused)
+static void windows_text_encodings_are_accepted(void **)
 {
-    (void)unused;
     static const char *const encodings[] = {"UTF-16LE", "UTF-16BE"};
     for (size_t i = 0; i < 2; i++) {
         char line[200];
@@ -137,9 +131,8 @@ static void windows_text_encodings_are_accepted(void **unused)
                 "is UTF-16");
 }
 
-static void endless_input_is_rejected(void **unused)
+static void endless_input_is_rejected(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O import /dev/zero"), 2);
     assert_line("/dev/zero:1:1: the line contains a NUL byte; remove it, or save the file as UTF-8 "
                 "if it is UTF-16");
@@ -149,9 +142,8 @@ static void endless_input_is_rejected(void **unused)
 
 /* --- Command lines and CONFIG GET output ------------------------------------------------------ */
 
-static void a_command_line_is_imported_like_a_file(void **unused)
+static void a_command_line_is_imported_like_a_file(void **)
 {
-    (void)unused;
     assert_int_equal(sh("$O import redis-server --appendonly yes --save '' --maxmemory 256mb"), 0);
     assert_line("add store cache on redis-1 save=\"\" appendonly=yes maxmemory=256mb");
     assert_int_equal(
@@ -171,9 +163,8 @@ static void a_command_line_is_imported_like_a_file(void **unused)
     assert_line("redis-server:1:27: invalid value `maybe`; write yes or no, e.g. yes");
 }
 
-static void config_get_output_is_imported_as_settings(void **unused)
+static void config_get_output_is_imported_as_settings(void **)
 {
-    (void)unused;
     static const char *const formats[] = {
         "bind\n\nmaxmemory\n1048576\nnotify-keyspace-events\nxE\nslave-priority\n7\n",
         "bind\n\nmaxmemory \n1048576\n\nnotify-keyspace-events\nxE\nslave-priority\n7\n\n \n",
@@ -199,9 +190,8 @@ static void config_get_output_is_imported_as_settings(void **unused)
 /* --- sentinel.conf -----------------------------------------------------------------------------
  */
 
-static void a_sentinel_conf_fails_over(void **unused)
+static void a_sentinel_conf_fails_over(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("sentinel.conf",
                                "port 26379\nsentinel down-after-milliseconds My_Master 1000\n"
                                "sentinel monitor My_Master 10.0.0.1 6379 2\n",
@@ -212,9 +202,8 @@ static void a_sentinel_conf_fails_over(void **unused)
                      0);
 }
 
-static void a_rewritten_sentinel_conf_gets_the_replicas_that_it_lists(void **unused)
+static void a_rewritten_sentinel_conf_gets_the_replicas_that_it_lists(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("sentinel.conf",
                                "sentinel myid 5f0d8a4f\nsentinel monitor m 10.0.0.1 6379 2\n"
                                "sentinel config-epoch m 3\nsentinel known-replica m 10.0.0.2 6379\n"
@@ -238,15 +227,13 @@ static void a_rewritten_sentinel_conf_gets_the_replicas_that_it_lists(void **unu
         "sentinel.conf:2:25: there is no master `n`; add: sentinel monitor n ADDRESS PORT QUORUM");
 }
 
-static int folder_make(void **unused)
+static int folder_make(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : -1;
 }
 
-static int folder_remove(void **unused)
+static int folder_remove(void **)
 {
-    (void)unused;
     return sh("rm -f *.conf *.inc start.sh my.lab && rmdir \"$PWD\"") == 0 ? 0 : -1;
 }
 

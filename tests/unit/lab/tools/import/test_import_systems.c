@@ -43,18 +43,16 @@ static void run_spof(void)
                      0);
 }
 
-static void a_memory_limit_sets_the_heap(void **unused)
+static void a_memory_limit_sets_the_heap(void **)
 {
-    (void)unused;
     import_sample("01-memory-limit.yml");
     assert_line("machine shop-host ram=512MiB");
     assert_line("add server shop on shop-host heap=128MiB restart_by=docker");
     assert_run_passes("run 3min\nexpect shop-host.oom_kills == 0\nexpect visitors.acked > 30000\n");
 }
 
-static void a_service_calls_all_its_dependencies(void **unused)
+static void a_service_calls_all_its_dependencies(void **)
 {
-    (void)unused;
     import_sample("02-database-and-cache.yml");
     assert_line(
         "add server shop on shop-host calls=db,cache calls_op=update,get restart_by=docker");
@@ -62,9 +60,8 @@ static void a_service_calls_all_its_dependencies(void **unused)
     assert_line("3 single points of failure: cache, shop, db");
 }
 
-static void the_client_uses_the_published_port(void **unused)
+static void the_client_uses_the_published_port(void **)
 {
-    (void)unused;
     import_sample("03-front-door.yml");
     assert_line("add client visitors on users to=shop op=http rate=200/s");
     assert_output_lacks("visitors-2");
@@ -73,9 +70,8 @@ static void the_client_uses_the_published_port(void **unused)
     assert_output_lacks("nobody noticed");
 }
 
-static void only_nodes_that_the_file_joins_form_a_cluster(void **unused)
+static void only_nodes_that_the_file_joins_form_a_cluster(void **)
 {
-    (void)unused;
     import_sample("04-two-queues.yml");
     assert_line("add rabbitmq event-queue on event-queue-host restart_by=docker");
     import_sample("05-two-logs.yml");
@@ -93,9 +89,8 @@ static void only_nodes_that_the_file_joins_form_a_cluster(void **unused)
     assert_run_passes("run 3s\nexpect visitors.failed == 0\nexpect mailer.done > 20\n");
 }
 
-static void a_redis_cluster_has_one_client(void **unused)
+static void a_redis_cluster_has_one_client(void **)
 {
-    (void)unused;
     import_sample("06-redis-cluster.yml");
     assert_line("cluster create node-0,node-1,node-2 replicas=node-3,node-4,node-5");
     assert_output_lacks("orders-2");
@@ -107,9 +102,8 @@ static void a_redis_cluster_has_one_client(void **unused)
     assert_output_lacks("orders-2");
 }
 
-static void idle_websockets_stay_open_for_timeout_tunnel(void **unused)
+static void idle_websockets_stay_open_for_timeout_tunnel(void **)
 {
-    (void)unused;
     import_sample("08-tunnel.cfg");
     assert_run_passes(
         "remove visitors\nset c1 websocket=yes\nset c2 websocket=yes\n"
@@ -120,9 +114,8 @@ static void idle_websockets_stay_open_for_timeout_tunnel(void **unused)
         "add balancer three on haproxy-1 to=a,b policy=source check=no retries=3 redispatch=yes");
 }
 
-static void nginx_uses_the_values_from_its_config_file(void **unused)
+static void nginx_uses_the_values_from_its_config_file(void **)
 {
-    (void)unused;
     static const char values[] =
         " max_fails=5 fail_timeout=30s "
         "server_max_fails=5,1 server_fail_timeout=30s,10s "
@@ -140,17 +133,15 @@ static void nginx_uses_the_values_from_its_config_file(void **unused)
     assert_run_passes("run 2s\nexpect visitors.failed == 0\n");
 }
 
-static void nginx_backends_keep_their_ports(void **unused)
+static void nginx_backends_keep_their_ports(void **)
 {
-    (void)unused;
     assert_int_equal(
         import_as("one.conf", "location / { proxy_pass http://127.0.0.1:8080; }\n", ""), 0);
     assert_output_has(" on nginx-1 port=8080\n");
 }
 
-static void nginx_keeps_its_limits(void **unused)
+static void nginx_keeps_its_limits(void **)
 {
-    (void)unused;
     import_sample("nginx-limits.conf");
     assert_output_has(" proxy_next_upstream=\"error timeout http_500\" proxy_next_upstream_tries=2 "
                       "limit_req=\"rate=30r/s zone=api burst=20 nodelay\" limit_conn=10 "
@@ -160,9 +151,8 @@ static void nginx_keeps_its_limits(void **unused)
     assert_run_passes("run 2s\nexpect visitors.acked <= 81\nexpect nginx.rate_limited > 200\n");
 }
 
-static void nginx_follows_includes_and_its_dockerfile(void **unused)
+static void nginx_follows_includes_and_its_dockerfile(void **)
 {
-    (void)unused;
     import_sample("edge/compose.yaml");
     assert_output_has("add balancer edge on edge-host to=one,two,spare backup=spare down=two "
                       "policy=leastconn program=nginx nofile=1048576 "
@@ -183,9 +173,8 @@ static void nginx_follows_includes_and_its_dockerfile(void **unused)
     assert_output_has("add balancer nginx on nginx-1 to=one,two,spare backup=spare ");
 }
 
-static void nginx_warns_about_what_the_real_one_refuses(void **unused)
+static void nginx_warns_about_what_the_real_one_refuses(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("one.conf",
                                "location / {\nproxy_pass http://a;\nkeepalive 8;\n}\n"
                                "location /b { proxy_pass http://a; proxy_read_timout 1h; }\n",
@@ -203,7 +192,7 @@ static void nginx_warns_about_what_the_real_one_refuses(void **unused)
     assert_output_lacks("would refuse");
 }
 
-static void nginx_forwards_the_headers_of_its_websocket_location(void **unused)
+static void nginx_forwards_the_headers_of_its_websocket_location(void **)
 {
 #define UPGRADE "proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;"
     static const char *const cases[][2] = {
@@ -215,16 +204,14 @@ static void nginx_forwards_the_headers_of_its_websocket_location(void **unused)
          "processes=1 ws_host=other\n"},
         {"location / { proxy_pass http://a; include absent.conf; }", "Assumed: ws_upgrade="},
     };
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         assert_int_equal(import_as("one.conf", cases[i][0], ""), 0);
         assert_output_has(cases[i][1]);
     }
 }
 
-static void invalid_nginx_lines_are_reported_with_their_position(void **unused)
+static void invalid_nginx_lines_are_reported_with_their_position(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("one.conf", "server {\n  listen 80\n}\n", ""), 2);
     assert_output_has("one.conf:3:1: unexpected }");
     assert_int_equal(import_as("one.conf", "server {\n  listen 80;\n", ""), 2);
@@ -233,27 +220,24 @@ static void invalid_nginx_lines_are_reported_with_their_position(void **unused)
     assert_output_has("check whether a file includes itself");
 }
 
-static void kafka_keeps_its_settings(void **unused)
+static void kafka_keeps_its_settings(void **)
 {
-    (void)unused;
     import_sample("10-kafka-settings.yml");
     assert_line("add kafka kafka on kafka-host partitions=6 unclean.leader.election.enable=true "
                 "retention=3h replica.lag.time.max=10000ms restart_by=docker");
     assert_run_passes("run 1s\n");
 }
 
-static void a_config_server_is_called_at_startup(void **unused)
+static void a_config_server_is_called_at_startup(void **)
 {
-    (void)unused;
     import_sample("11-config-server.yml");
     assert_line("add server shop on shop-host calls_at_start=config restart_by=docker");
     run_spof();
     assert_line("config - kill -9 100% 0 0 s only needed at startup");
 }
 
-static void prometheus_rules_are_imported(void **unused)
+static void prometheus_rules_are_imported(void **)
 {
-    (void)unused;
     import_sample("12-prometheus/docker-compose.yml");
     assert_output_has(
         " scrape_interval=30s evaluation_interval=1min group_wait=10s group_interval=1min "
@@ -268,9 +252,8 @@ static void prometheus_rules_are_imported(void **unused)
     assert_output_has("import the Compose file that mounts it");
 }
 
-static void rules_are_translated_to_the_simulators_metric_names(void **unused)
+static void rules_are_translated_to_the_simulators_metric_names(void **)
 {
-    (void)unused;
     write_file(
         "prometheus.yml",
         "rule_files: ['*.rules']\nremote_write: []\n"
@@ -300,18 +283,16 @@ static void rules_are_translated_to_the_simulators_metric_names(void **unused)
     assert_output_has("#     2  remote_write ");
 }
 
-static void images_and_folders_are_recognized_under_other_names(void **unused)
+static void images_and_folders_are_recognized_under_other_names(void **)
 {
-    (void)unused;
     import_sample("13-haproxy-by-another-name.yml");
     assert_output_has("add balancer lb on lb-host to=a,b ");
     import_sample("14-folder-with-a-slash.yml");
     assert_line("add store cache on cache-host maxmemory=5mb restart_by=docker");
 }
 
-static void a_spring_service_has_its_pool_cache_and_database(void **unused)
+static void a_spring_service_has_its_pool_cache_and_database(void **)
 {
-    (void)unused;
     import_sample("shop/compose.yaml");
     assert_line("add postgres db on db-host max_connections=50 synchronous_commit=remote_apply "
                 "lock_timeout=2s statement_timeout=5000 max_wal_size=2GB restart_by=docker");
@@ -342,9 +323,8 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "kill app-1\nrun 1s\nexpect app-1.up == 1\n");
 }
 
-static void mysql_is_imported_with_its_config_file_and_replica(void **unused)
+static void mysql_is_imported_with_its_config_file_and_replica(void **)
 {
-    (void)unused;
     import_sample("shop/mysql.yaml");
     assert_line(
         "add mysql source on source-host max_connections=40 innodb_flush_log_at_trx_commit=2 "
@@ -360,9 +340,8 @@ static void mysql_is_imported_with_its_config_file_and_replica(void **unused)
     assert_run_passes("run 20s\nexpect visitors.failed == 0\nexpect source.commits > 3000\n");
 }
 
-static void database_configuration_files_can_be_imported_alone(void **unused)
+static void database_configuration_files_can_be_imported_alone(void **)
 {
-    (void)unused;
     import_sample("shop/postgresql.conf");
     assert_output_has(
         "add postgres db on db-host max_connections=300 synchronous_commit=remote_apply ");
@@ -377,9 +356,8 @@ static void database_configuration_files_can_be_imported_alone(void **unused)
 }
 
 /* `run_spof` tests what happens without a component, not how soon Docker restarts it. */
-static void a_restart_policy_does_not_hide_a_spof(void **unused)
+static void a_restart_policy_does_not_hide_a_spof(void **)
 {
-    (void)unused;
     assert_int_equal(
         import_as(
             "compose.yaml",
@@ -392,9 +370,8 @@ static void a_restart_policy_does_not_hide_a_spof(void **unused)
     assert_line("2 single points of failure: blog, db");
 }
 
-static void containers_follow_docker_at_boot_and_stop(void **unused)
+static void containers_follow_docker_at_boot_and_stop(void **)
 {
-    (void)unused;
     assert_int_equal(
         import_as("compose.yaml",
                   "services:\n  db: {image: mariadb}\n"
@@ -406,9 +383,8 @@ static void containers_follow_docker_at_boot_and_stop(void **unused)
         "pause cache\nstop cache\nrun 89s\nexpect cache.up == 1\nrun 2s\nexpect cache.up == 0\n");
 }
 
-static void unusual_services_still_import_as_a_runnable_world(void **unused)
+static void unusual_services_still_import_as_a_runnable_world(void **)
 {
-    (void)unused;
     write_file("compose.override.yaml", "services: {}\n");
     assert_int_equal(
         import_as(
@@ -423,9 +399,8 @@ static void unusual_services_still_import_as_a_runnable_world(void **unused)
     assert_int_equal(sh("rm compose.override.yaml"), 0);
 }
 
-static void empty_and_oversized_files_are_reported_as_such(void **unused)
+static void empty_and_oversized_files_are_reported_as_such(void **)
 {
-    (void)unused;
     assert_int_equal(import_as("compose.yaml", "", ""), 2);
     assert_output_has("the file is empty");
     assert_int_equal(sh("$O import '" OUTAGE_SOURCE_DIR "/tests/tools/import/empty-compose.yml'"),
@@ -438,24 +413,21 @@ static void empty_and_oversized_files_are_reported_as_such(void **unused)
     assert_output_lacks("alias");
 }
 
-static int folder_make(void **unused)
+static int folder_make(void **)
 {
-    (void)unused;
     return mkdtemp(folder) ? 0 : -1;
 }
 
-static int folder_remove(void **unused)
+static int folder_remove(void **)
 {
-    (void)unused;
     return sh("rm -f my.lab more.lab one.conf one.rules prometheus.yml compose.yaml && rmdir "
               "\"$PWD\"") == 0
                ? 0
                : -1;
 }
 
-static void without_a_client_no_spof_is_reported(void **unused)
+static void without_a_client_no_spof_is_reported(void **)
 {
-    (void)unused;
     write_file("my.lab", "machine a\nadd postgres db on a\nadd server shop on a calls=db\n");
     assert_int_equal(sh("$O spof my.lab"), 0);
     assert_output_has("Measuring availability requires a client");

@@ -42,12 +42,11 @@ static struct tried try_users(struct capacity_setup setup)
     return tried;
 }
 
-static void a_checkpoint_saves_events_and_gives_the_same_run(void **state)
+static void a_checkpoint_saves_events_and_gives_the_same_run(void **)
 {
     struct capacity_setup setup = {.users = 470,
                                    .late_commands = "set chat inbound_threads=16\n",
                                    .cache = capacity_cache_open()};
-    (void)state;
     const struct tried alone = try_users(setup);
     capacity_cache_close(setup.cache);
 
@@ -61,10 +60,9 @@ static void a_checkpoint_saves_events_and_gives_the_same_run(void **state)
     capacity_cache_close(setup.cache);
 }
 
-static void only_the_same_trial_reuses_a_verdict(void **state)
+static void only_the_same_trial_reuses_a_verdict(void **)
 {
     struct capacity_setup setup = {.users = 50, .cache = capacity_cache_open()};
-    (void)state;
     const struct tried first = try_users(setup), again = try_users(setup);
     assert_int_equal(again.simulated_events, 0);
     assert_int_equal(again.verdict.estimate, first.verdict.estimate);
@@ -76,11 +74,10 @@ static void only_the_same_trial_reuses_a_verdict(void **state)
     capacity_cache_close(setup.cache);
 }
 
-static void the_pages_of_a_larger_run_give_the_same_run(void **state)
+static void the_pages_of_a_larger_run_give_the_same_run(void **)
 {
     struct capacity_setup setup = {.users = 50, .cache = capacity_cache_open()};
     struct error error;
-    (void)state;
     const struct tried fresh = try_users(setup);
     capacity_cache_close(setup.cache);
 

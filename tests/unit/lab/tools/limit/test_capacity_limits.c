@@ -26,10 +26,9 @@ static void record_limit(struct capacity_limits *limits, uint64_t users, enum ca
     capacity_limits_record(limits, &remedies, &search);
 }
 
-static void a_change_that_only_moves_the_bottleneck_joins_the_next_one(void **state)
+static void a_change_that_only_moves_the_bottleneck_joins_the_next_one(void **)
 {
     struct capacity_limits limits = {0};
-    (void)state;
     record_limit(&limits, 8100, CAPACITY_HEAP);
     record_limit(&limits, 7800, CAPACITY_RAM);
     assert_int_equal(capacity_limits_count_settled(&limits), 0);
@@ -42,10 +41,9 @@ static void a_change_that_only_moves_the_bottleneck_joins_the_next_one(void **st
     assert_int_equal(limits.items[1].raised_by, 0);
 }
 
-static void a_change_within_the_noise_is_dropped_and_tried_at_the_next_limit(void **state)
+static void a_change_within_the_noise_is_dropped_and_tried_at_the_next_limit(void **)
 {
     struct capacity_limits limits = {0};
-    (void)state;
     record_limit(&limits, 5000, CAPACITY_CPU);
     assert_int_equal(limits.changes, LARGER_CACHE);
     record_limit(&limits, 5100, CAPACITY_CPU);
@@ -59,10 +57,9 @@ static void a_change_within_the_noise_is_dropped_and_tried_at_the_next_limit(voi
     assert_int_equal(limits.count, 2);
 }
 
-static void a_search_that_could_not_run_does_not_make_a_limit_final(void **state)
+static void a_search_that_could_not_run_does_not_make_a_limit_final(void **)
 {
     struct capacity_limits limits = {0};
-    (void)state;
     record_limit(&limits, 3500, CAPACITY_THREADS);
     capacity_limits_record(&limits, &remedies, &(struct capacity_search){.is_done = true});
     assert_true(limits.is_done && limits.is_cut_short);

@@ -54,11 +54,10 @@ static void assert_contains(const char *text, const char *expected)
         fail_msg("`%s` is not in `%s`", expected, text);
 }
 
-static void slices_and_threads_find_the_same_limit(void **state)
+static void slices_and_threads_find_the_same_limit(void **)
 {
     static struct limit_result sliced;
     const struct limit_options options = {.max_bottlenecks = 2, .seeds = 3};
-    (void)state;
     open_search(WEB, options);
     while (limit_work(search, 7))
         continue;
@@ -79,10 +78,9 @@ static void slices_and_threads_find_the_same_limit(void **state)
     }
 }
 
-static void only_the_commands_that_build_the_world_are_used(void **state)
+static void only_the_commands_that_build_the_world_are_used(void **)
 {
     const struct limit_options defaults = {0};
-    (void)state;
     uint64_t baseline = found(WEB, defaults)->limit;
     assert_int_equal(
         found(WEB "at 6s kill web\nrun 9s\nkill web\nexpect users.acked == 1\n", defaults)->limit,
@@ -91,9 +89,8 @@ static void only_the_commands_that_build_the_world_are_used(void **state)
 
 /* If the file's own load ran in the world that the steps are copied from, each step would start
  * behind a queue. */
-static void an_overload_in_the_file_leaves_no_queue(void **state)
+static void an_overload_in_the_file_leaves_no_queue(void **)
 {
-    (void)state;
     /* Constant arrivals leave no difference to chance. */
     uint64_t baseline =
         found(WEB, (struct limit_options){.sets = LIST("users.arrival=constant")})->limit;
@@ -110,9 +107,8 @@ static void an_overload_in_the_file_leaves_no_queue(void **state)
     "calls_op=select calls_keys=30 cache=cache\n"                                                  \
     "add client users on b to=web op=http rate=8/s arrival=constant\n"
 
-static void each_step_starts_with_a_warm_cache(void **state)
+static void each_step_starts_with_a_warm_cache(void **)
 {
-    (void)state;
     uint64_t warm = found(CACHED, (struct limit_options){0})->limit;
     uint64_t cold =
         found(CACHED, (struct limit_options){.withs = LIST("at 0s tell cache FLUSHALL")})->limit;
@@ -128,12 +124,11 @@ static void each_step_starts_with_a_warm_cache(void **state)
 
 /* Some of the file's own 60 requests/s are rejected, but no step below that load sees those
  * failures. */
-static void failures_at_the_files_load_are_excluded(void **state)
+static void failures_at_the_files_load_are_excluded(void **)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
                                  "add client users on b to=web op=http rate=60/s arrival=constant "
                                  "rate_limit=40/s\n";
-    (void)state;
     assert_in_range(found(script, (struct limit_options){0})->limit, 39, 40);
     assert_in_range(
         found(script, (struct limit_options){.untils = LIST("users.availability < 100%")})->limit,
@@ -141,12 +136,11 @@ static void failures_at_the_files_load_are_excluded(void **state)
 }
 
 /* A step measures 20 s. These metrics exclude the preceding 20 s at the file's own load. */
-static void custom_goals_see_only_the_step(void **state)
+static void custom_goals_see_only_the_step(void **)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
                                  "add client users on b to=web op=http rate=25/s arrival=constant "
                                  "rate_limit=40/s\n";
-    (void)state;
     assert_in_range(
         found(script, (struct limit_options){.untils = LIST("users.sent > 610")})->limit, 29, 30);
     assert_in_range(
@@ -158,13 +152,12 @@ static void custom_goals_see_only_the_step(void **state)
 }
 
 /* A custom goal that equals the default one is evaluated only when the step's time is over. */
-static void a_step_ends_early_only_if_it_would_fail(void **state)
+static void a_step_ends_early_only_if_it_would_fail(void **)
 {
     static const char script[] =
         "machine a\nmachine b\nadd server web on a maxThreads=1 external=5ms\n"
         "add client users on b to=web op=http rate=40/s arrival=constant\n";
     static struct limit_result early;
-    (void)state;
     early = *found(script, (struct limit_options){0});
     const struct limit_result *full_run =
         found(script, (struct limit_options){.untils = LIST("users.latency_p99 > 200ms")});
@@ -178,9 +171,8 @@ static void a_step_ends_early_only_if_it_would_fail(void **state)
     assert_int_equal(early.at_limit.requests, full_run->at_limit.requests);
 }
 
-static void custom_goals_replace_the_default_ones(void **state)
+static void custom_goals_replace_the_default_ones(void **)
 {
-    (void)state;
     uint64_t baseline = found(WEB, (struct limit_options){0})->limit;
     uint64_t relaxed =
         found(WEB "run 1s\ngoal \"Soon\" users.latency_p99 < 900ms\n", (struct limit_options){0})
@@ -192,9 +184,8 @@ static void custom_goals_replace_the_default_ones(void **state)
                      relaxed);
 }
 
-static void users_who_cannot_connect_set_the_limit(void **state)
+static void users_who_cannot_connect_set_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result = found(CHAT, (struct limit_options){0});
     assert_in_range(result->limit, 49, 50);
     assert_int_equal(result->at_failure.violations[0].kind, GOAL_NOT_CONNECTED);
@@ -202,9 +193,8 @@ static void users_who_cannot_connect_set_the_limit(void **state)
     assert_contains(words, " users.");
 }
 
-static void a_growing_queue_sets_the_limit(void **state)
+static void a_growing_queue_sets_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result =
         found("machine a\nadd rabbitmq mq on a\nadd worker mail on a from=mq work=20ms\n"
               "add client shop on a to=mq op=publish rate=20/s arrival=constant\n",
@@ -226,7 +216,7 @@ static void a_growing_queue_sets_the_limit(void **state)
     "machine a\nmachine b\nadd rabbitmq k on a\nadd worker j on b from=k " worker                  \
     "\nadd client o on a to=k rate=3/s\n"
 
-static void a_limit_stays_just_below_the_capacity_of_a_worker(void **state)
+static void a_limit_stays_just_below_the_capacity_of_a_worker(void **)
 {
     static const struct {
         const char *script;
@@ -240,16 +230,14 @@ static void a_limit_stays_just_below_the_capacity_of_a_worker(void **state)
         {RABBITMQ("work=1s threads=100 prefetch=200"), 100},
         /* The slow worker is always busy, but the other one takes the rest. */
         {RABBITMQ("work=100ms prefetch=5\nadd worker fast on b from=k work=20ms prefetch=5"), 60}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         assert_in_range(found(rows[i].script, (struct limit_options){0})->limit,
                         rows[i].capacity * 9 / 10, rows[i].capacity - 1);
 }
 
 /* The broker saturates just before the worker does, so its own queue stays short. */
-static void messages_in_front_of_a_broker_count_as_backlog(void **state)
+static void messages_in_front_of_a_broker_count_as_backlog(void **)
 {
-    (void)state;
     const struct limit_result *result = found(
         "machine a\nmachine b\nmachine c\nadd rabbitmq k on a\n"
         "add worker j on b from=k work=100us\nadd client o on c to=k confirms=no rate=9000/s\n",
@@ -258,17 +246,15 @@ static void messages_in_front_of_a_broker_count_as_backlog(void **state)
     assert_int_equal(result->at_failure.violations[0].kind, GOAL_UNPROCESSED);
 }
 
-static void a_backlog_drains_after_an_overload(void **state)
+static void a_backlog_drains_after_an_overload(void **)
 {
-    (void)state;
     const struct limit_result *result = open_search(KAFKA("work=20ms"), (struct limit_options){0});
     assert_true(limit_work_all(search, 1, NULL, NULL));
     assert_true(result->recovery_tested && result->recovers_easily);
 }
 
-static void the_rounded_limit_never_exceeds_the_load_that_passed(void **state)
+static void the_rounded_limit_never_exceeds_the_load_that_passed(void **)
 {
-    (void)state;
     for (uint64_t limit = 1; limit < 30000; limit++)
         assert_in_range(limit_round_down(limit), limit * 99 / 100, limit);
     assert_int_equal(limit_round_down(6689), 6680);
@@ -277,20 +263,18 @@ static void the_rounded_limit_never_exceeds_the_load_that_passed(void **state)
 
 /* The users that a step adds all send at once, but the result must not depend on how many users
  * the file has. */
-static void a_closed_loop_is_counted_after_its_first_round(void **state)
+static void a_closed_loop_is_counted_after_its_first_round(void **)
 {
     static const char script[] =
         "machine a\nmachine b\nadd server web on a maxThreads=1 external=20ms\n"
         "add client users on b to=web op=http rate=max think=1s connections=2\n";
-    (void)state;
     assert_in_range(found(script, (struct limit_options){0})->limit, 54, 59);
     assert_in_range(
         found(script, (struct limit_options){.sets = LIST("users.connections=30")})->limit, 54, 59);
 }
 
-static void a_lost_write_sets_the_limit(void **state)
+static void a_lost_write_sets_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result =
         found("machine a\nmachine b\nadd store cache on a\n"
               "add client shop on b to=cache rate=2/s retry=unlimited\n",
@@ -299,9 +283,8 @@ static void a_lost_write_sets_the_limit(void **state)
     assert_contains(words, "acknowledged writes are lost");
 }
 
-static void there_may_be_no_limit(void **state)
+static void there_may_be_no_limit(void **)
 {
-    (void)state;
     assert_int_equal(
         found(WEB, (struct limit_options){.sets = LIST("web.external=300ms")})->outcome,
         LIMIT_NEVER_PASSES);
@@ -311,7 +294,7 @@ static void there_may_be_no_limit(void **state)
     assert_contains(words, "No limit was found up to users.tcp_keepcnt=127.");
 }
 
-static void an_invalid_search_is_rejected_at_once(void **state)
+static void an_invalid_search_is_rejected_at_once(void **)
 {
     const struct {
         const char *script;
@@ -326,7 +309,6 @@ static void an_invalid_search_is_rejected_at_once(void **state)
                 {WEB, {.withs = LIST("run 1s")}, "is not a fault"},
                 {WEB, {.sets = LIST("web.maxThreads=many")}, "--set: "}};
     struct limit_error error;
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_null(limit_open(rows[i].script, strlen(rows[i].script), &rows[i].options, &error));
         assert_contains(error.message, rows[i].message);

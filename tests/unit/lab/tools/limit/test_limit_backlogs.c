@@ -32,9 +32,8 @@ static struct limit_result search_limit(const char *script)
     return result;
 }
 
-static void a_relay_limits_the_load(void **state)
+static void a_relay_limits_the_load(void **)
 {
-    (void)state;
     const struct limit_result result = search_limit(
         TABLES ORDERS "route relay \"batch = select outbox limit 50; delete outbox batch\"\n"
                       "add server s on a scheduled=relay fixedDelay=2s\n" CLIENT);
@@ -44,18 +43,16 @@ static void a_relay_limits_the_load(void **state)
                         "the relay of s (fixedDelay=2s)");
 }
 
-static void a_table_that_only_accumulates_is_not_a_backlog(void **state)
+static void a_table_that_only_accumulates_is_not_a_backlog(void **)
 {
-    (void)state;
     const struct limit_result result =
         search_limit(TABLES ORDERS "route show \"batch = select outbox limit 5\"\n"
                                    "add server s on a scheduled=show service=20ms\n" CLIENT);
     assert_true(result.limit > 40);
 }
 
-static void a_growing_replication_lag_fails(void **state)
+static void a_growing_replication_lag_fails(void **)
 {
-    (void)state;
     const struct limit_result result = search_limit(
         "machine a\nmachine d\nmachine e\nadd postgres db on d\nadd table outbox on db\n"
         "add postgres copy on e replicaof=db recovery_speed=10KB/s\n" ORDERS
@@ -64,9 +61,8 @@ static void a_growing_replication_lag_fails(void **state)
     assert_string_equal(result.at_failure.violations[0].component, "copy");
 }
 
-static void concurrency_is_raised_instead_of_threads(void **state)
+static void concurrency_is_raised_instead_of_threads(void **)
 {
-    (void)state;
     const struct limit_result result =
         search_limit("machine a\nmachine b cores=8\nadd kafka k on a partitions=8\n"
                      "add worker j on b from=k concurrency=2 work=50ms\nadd client o on a to=k "

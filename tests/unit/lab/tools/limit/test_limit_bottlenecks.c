@@ -32,9 +32,8 @@ static const struct limit_result *found(const char *script, uint32_t max_bottlen
     return limit_result(search);
 }
 
-static int close_search(void **unused)
+static int close_search(void **)
 {
-    (void)unused;
     limit_close(search);
     search = NULL;
     return 0;
@@ -61,9 +60,8 @@ static void assert_bottleneck(const struct limit_bottleneck *bottleneck, const c
 #define MACHINES "machine u\nmachine m1\nmachine m2\nmachine m3\n"
 #define USERS    "add client users on u op=http arrival=constant "
 
-static void threads_are_the_first_bottleneck_and_cores_the_next(void **unused)
+static void threads_are_the_first_bottleneck_and_cores_the_next(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add server web on m1 maxThreads=3 service=25ms external=40ms\n" USERS
                        "to=web rate=40/s\n",
@@ -79,17 +77,15 @@ static void threads_are_the_first_bottleneck_and_cores_the_next(void **unused)
     assert_string_equal(limit_bottleneck_get_change(&result->bottlenecks[0])->id, "more-threads");
 }
 
-static void the_catalog_has_every_change_that_the_table_names(void **unused)
+static void the_catalog_has_every_change_that_the_table_names(void **)
 {
-    (void)unused;
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++)
         if (row->change)
             assert_non_null(catalog_find(row->change));
 }
 
-static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void **unused)
+static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add server w1 on m1 service=40ms maxThreads=5\n"
                        "add server w2 on m2 service=40ms maxThreads=5\n"
@@ -100,9 +96,8 @@ static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void
                       "CPU on m1 and m2 (cores=2; hosting w1 and w2)");
 }
 
-static void lock_contention_is_reported_with_the_measured_code_path(void **unused)
+static void lock_contention_is_reported_with_the_measured_code_path(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "route buy \"lock stock; sleep 20ms; return sold-out\"\n"
                        "add server web on m1 stack=tomcat\n" USERS
@@ -115,9 +110,8 @@ static void lock_contention_is_reported_with_the_measured_code_path(void **unuse
     assert_true(result->outcomes.list[0].runs > 200);
 }
 
-static void an_idle_peer_is_not_blamed(void **unused)
+static void an_idle_peer_is_not_blamed(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(
         MACHINES "add server idle on m1 service=40ms\nadd server web on m2 service=40ms\n" USERS
                  "to=web rate=40/s\n",
@@ -125,9 +119,8 @@ static void an_idle_peer_is_not_blamed(void **unused)
     assert_bottleneck(&result->bottlenecks[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
 }
 
-static void a_lightly_loaded_peer_is_not_blamed(void **unused)
+static void a_lightly_loaded_peer_is_not_blamed(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add server w1 on m1 service=40ms\nadd server w2 on m2 service=40ms\n"
                        "add balancer lb on m3 to=w1,w2 weights=1,9\n" USERS "to=lb rate=40/s\n",
@@ -136,9 +129,8 @@ static void a_lightly_loaded_peer_is_not_blamed(void **unused)
 }
 
 /* One thread completes 100 messages a second, whenever it commits their offsets. */
-static void auto_commit_lag_is_not_a_growing_backlog(void **unused)
+static void auto_commit_lag_is_not_a_growing_backlog(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add kafka k on m1\nadd worker job on m2 from=k work=10ms\n"
                        "add client orders on u to=k op=produce arrival=constant rate=20/s\n",
@@ -147,9 +139,8 @@ static void auto_commit_lag_is_not_a_growing_backlog(void **unused)
     assert_true(result->recovers_easily);
 }
 
-static void two_bottlenecks_at_the_same_load_are_both_named(void **unused)
+static void two_bottlenecks_at_the_same_load_are_both_named(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(
         MACHINES "add server web on m1 service=40ms maxThreads=2\n" USERS "to=web rate=40/s\n", 1,
         false);
@@ -158,9 +149,8 @@ static void two_bottlenecks_at_the_same_load_are_both_named(void **unused)
         "the thread pool of web (maxThreads=2), and CPU on m1 (cores=2; hosting web)");
 }
 
-static void a_pool_is_named_before_the_connection_limit_of_its_database(void **unused)
+static void a_pool_is_named_before_the_connection_limit_of_its_database(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add postgres db on m2 max_connections=9\n"
                        "add server web on m1 calls=db maximumPoolSize=3 query_time=50ms\n" USERS
@@ -175,9 +165,8 @@ static void a_pool_is_named_before_the_connection_limit_of_its_database(void **u
         "(maximumPoolSize=6)");
 }
 
-static void a_network_card_can_be_the_bottleneck(void **unused)
+static void a_network_card_can_be_the_bottleneck(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "set m1 bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
                        "to=web rate=40/s\n",
@@ -189,9 +178,8 @@ static void a_network_card_can_be_the_bottleneck(void **unused)
 
 /* No metric shows the link as saturated, so it is found by trying every setting that can be
  * raised. */
-static void a_network_link_can_be_the_bottleneck(void **unused)
+static void a_network_link_can_be_the_bottleneck(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "network bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
                        "to=web rate=40/s\n",
@@ -200,9 +188,8 @@ static void a_network_link_can_be_the_bottleneck(void **unused)
                       "the network between the hosts (bandwidth=4Mbit)");
 }
 
-static void the_ports_of_a_balancer_can_be_the_bottleneck(void **unused)
+static void the_ports_of_a_balancer_can_be_the_bottleneck(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(
         MACHINES "set m3 ip_local_port_range=\"5000 5099\"\nadd server web on m1 websocket=yes\n"
                  "add balancer lb on m3 to=web\nadd client crowd on u to=lb op=ws connections=50\n",
@@ -212,9 +199,8 @@ static void the_ports_of_a_balancer_can_be_the_bottleneck(void **unused)
                       "ephemeral ports on m3 (ip_local_port_range=\"5000 5099\"; hosting lb)");
 }
 
-static void a_disk_can_be_the_bottleneck(void **unused)
+static void a_disk_can_be_the_bottleneck(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "set m1 disk-bandwidth=200KB\n"
                        "add store cache on m1 appendonly=yes appendfsync=always\n"
@@ -225,9 +211,8 @@ static void a_disk_can_be_the_bottleneck(void **unused)
                       "disk throughput on m1 (disk-bandwidth=200KB; hosting cache)");
 }
 
-static void a_hot_row_has_no_setting(void **unused)
+static void a_hot_row_has_no_setting(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add postgres db on m2\n"
                        "add server web on m1 calls=db calls_op=update calls_keys=1 autocommit=no "
@@ -238,9 +223,8 @@ static void a_hot_row_has_no_setting(void **unused)
     assert_bottleneck(&result->bottlenecks[0], "", "row lock contention in db");
 }
 
-static void a_hot_row_waits_for_each_fsync(void **unused)
+static void a_hot_row_waits_for_each_fsync(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "set m2 fsync=20ms\nadd postgres db on m2\n"
                        "add server web on m1 calls=db calls_op=update calls_keys=1\n" USERS
@@ -252,9 +236,8 @@ static void a_hot_row_waits_for_each_fsync(void **unused)
 }
 
 /* Setting calls_connections would put a limit on calls that had none. */
-static void the_http_calls_of_spring_get_no_connection_limit(void **unused)
+static void the_http_calls_of_spring_get_no_connection_limit(void **)
 {
-    (void)unused;
     const struct limit_result *result =
         found(MACHINES "add server api on m2 stack=webflux service=10us external=500ms\n"
                        "add server web on m1 stack=tomcat maxThreads=40 calls=api\n" USERS
@@ -278,18 +261,16 @@ static const char *describe_recovery(const struct limit_result *result)
     MACHINES "add server web on m1 stack=tomcat service=20ms\n" USERS "to=web rate=80/s "          \
              "timeout=1s"
 
-static void without_retries_the_system_recovers_when_the_load_drops(void **unused)
+static void without_retries_the_system_recovers_when_the_load_drops(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(SHOP " connections=50\n", 1, true);
     assert_true(result->recovers_easily);
     assert_in_range(result->recovers_at, result->limit * 79 / 100, result->limit * 81 / 100 + 1);
     assert_null(strstr(describe_recovery(result), "keeps failing"));
 }
 
-static void retries_prevent_recovery(void **unused)
+static void retries_prevent_recovery(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(SHOP " connections=500 retry=1\n", 1, true);
     assert_false(result->recovers_easily);
     assert_in_range(result->recovers_at, 9, 21);
@@ -297,9 +278,8 @@ static void retries_prevent_recovery(void **unused)
 }
 
 /* Tomcat's queue has no limit, so the retries leave more work in it than 30 s can drain. */
-static void many_retries_prevent_recovery_at_any_load(void **unused)
+static void many_retries_prevent_recovery_at_any_load(void **)
 {
-    (void)unused;
     const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
     assert_int_equal(result->recovers_at, 0);
     assert_non_null(strstr(describe_recovery(result), "does not recover"));

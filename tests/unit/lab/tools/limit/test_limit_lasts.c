@@ -41,9 +41,8 @@ static const struct limit_result *find_limit(const char *script, uint32_t seeds)
 }
 
 /* The thread serves 99.5 requests a second, so 100 pass for 20 s. */
-static void a_slowly_growing_queue_lowers_the_limit(void **state)
+static void a_slowly_growing_queue_lowers_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result =
         find_limit("machine a\nmachine b\nadd server api on b maxThreads=1 service=50us "
                    "external=10ms\n" STEADY_CLIENT "rate=50/s\n",
@@ -54,11 +53,10 @@ static void a_slowly_growing_queue_lowers_the_limit(void **state)
     assert_int_equal(result->forecast.resource, GROWTH_NONE);
 }
 
-static void a_seed_that_fails_lowers_the_limit(void **state)
+static void a_seed_that_fails_lowers_the_limit(void **)
 {
     static const char script[] = "machine a\nmachine b\nadd server api on b\n"
                                  "add client load on a to=api op=http rate=20/s rate_limit=50/s\n";
-    (void)state;
     uint64_t single_seed_limit = find_limit(script, 1)->limit;
     const struct limit_result *result = find_limit(script, 20);
     assert_true(result->limit < single_seed_limit);
@@ -67,9 +65,8 @@ static void a_seed_that_fails_lowers_the_limit(void **state)
 }
 
 /* A JVM's resident memory grows for minutes, but only up to its heap size. */
-static void a_steady_system_gets_no_longer_run_and_no_warning(void **state)
+static void a_steady_system_gets_no_longer_run_and_no_warning(void **)
 {
-    (void)state;
     const struct limit_result *result =
         find_limit("machine a\nmachine b\nadd server api on b stack=tomcat\n" STEADY_CLIENT
                    "rate=100/s rate_limit=200/s\n",
@@ -82,9 +79,8 @@ static void a_steady_system_gets_no_longer_run_and_no_warning(void **state)
     "machine a ip_local_port_range=\"30001 34000\" " settings                                      \
     "\nmachine b\nadd server api on b\n" STEADY_CLIENT "keepalive=no rate=50/s rate_limit=100/s\n"
 
-static void the_load_generator_reuses_its_ports(void **state)
+static void the_load_generator_reuses_its_ports(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(FEW_PORTS(""), 1);
     assert_in_range(result->limit, 96, 104);
     assert_string_equal(result->generator_changes.list[0].key, "tcp_tw_reuse");
@@ -92,9 +88,8 @@ static void the_load_generator_reuses_its_ports(void **state)
 }
 
 /* TIME_WAIT holds each of the 3,000 ports for 60 s. */
-static void a_balancers_ports_set_the_limit(void **state)
+static void a_balancers_ports_set_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(
         "machine a\nmachine b\nmachine edge ip_local_port_range=\"30001 33000\"\n"
         "add server web on b service=250us\n"
@@ -107,13 +102,12 @@ static void a_balancers_ports_set_the_limit(void **state)
 }
 
 /* Without the warm-up, the first message of each room would scan every subscription. */
-static void chat_users_are_measured_with_a_warm_broker_cache(void **state)
+static void chat_users_are_measured_with_a_warm_broker_cache(void **)
 {
 #define SCANNING_CHAT(cache)                                                                       \
     "machine a\nmachine b\nadd server chat on b stack=stomp broker_scan_cost=1ms "                 \
     "maxConnections=400 broker_cache_limit=" cache                                                 \
     "\nadd client users on a to=chat op=ws connections=25 room=2 send=0.2/s\n"
-    (void)state;
     assert_in_range(find_limit(SCANNING_CHAT("1000"), 1)->limit, 385, 400);
     assert_non_null(strstr(answer, "of CPU time per message"));
     assert_in_range(find_limit(SCANNING_CHAT("10"), 1)->limit, 25, 150);
@@ -124,9 +118,8 @@ static void chat_users_are_measured_with_a_warm_broker_cache(void **state)
     "\nadd client load on a to=redis op=set value=10KB arrival=constant rate=50/s "                \
     "rate_limit=100/s " client "\n"
 
-static void memory_runs_out_unless_keys_are_evicted(void **state)
+static void memory_runs_out_unless_keys_are_evicted(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(WRITES("", "maxmemory=70mb", ""), 2);
     /* Five minutes of these writes must fit, and a sixth is the margin. */
     assert_in_range(result->limit, 17, 23);
@@ -137,9 +130,8 @@ static void memory_runs_out_unless_keys_are_evicted(void **state)
 }
 
 /* A run of 20 s ends before the first key expires, so its trend alone would exhaust the memory. */
-static void keys_that_expire_do_not_lower_the_limit(void **state)
+static void keys_that_expire_do_not_lower_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result =
         find_limit("machine a\nmachine b\nadd store redis on b save=\"\" maxmemory=3mb\n"
                    "route write \"set redis k:id = 1 ttl=50s\"\nadd server api on b "
@@ -149,9 +141,8 @@ static void keys_that_expire_do_not_lower_the_limit(void **state)
     assert_non_null(strstr(answer, "Bottleneck: the rate limiter"));
 }
 
-static void unwritten_data_counts_only_if_the_disk_is_too_slow(void **state)
+static void unwritten_data_counts_only_if_the_disk_is_too_slow(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(
         WRITES("disk-bandwidth=200KB ram=256MiB", "appendonly=yes appendfsync=no", "keys=10"), 1);
     assert_int_equal(result->at_failure.violations[0].reference, GROWTH_DIRTY_PAGES);
@@ -161,9 +152,8 @@ static void unwritten_data_counts_only_if_the_disk_is_too_slow(void **state)
 }
 
 /* The first snapshot begins after a normal run has ended, and the data does not fit twice. */
-static void a_snapshot_that_exhausts_memory_lowers_the_limit(void **state)
+static void a_snapshot_that_exhausts_memory_lowers_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(
         "machine a\nmachine b ram=64MiB disk-bandwidth=1MB\nadd store redis on b save=\"60 1\"\n"
         "tell redis DEBUG POPULATE 18000 k 2000\n"
@@ -178,9 +168,8 @@ static void a_snapshot_that_exhausts_memory_lowers_the_limit(void **state)
 }
 
 /* With an even number of users, round robin can return each one to the server with its session. */
-static void a_load_that_passes_by_coincidence_is_not_the_limit(void **state)
+static void a_load_that_passes_by_coincidence_is_not_the_limit(void **)
 {
-    (void)state;
     const struct limit_result *result =
         run_search("machine m\nmachine n\nmachine o\nmachine p\nadd server a on n sessions=memory\n"
                    "add server b on o sessions=memory\nadd balancer lb on p to=a,b\n"
@@ -190,9 +179,8 @@ static void a_load_that_passes_by_coincidence_is_not_the_limit(void **state)
     assert_int_equal(result->outcome, LIMIT_NEVER_PASSES);
 }
 
-static void a_websocket_limit_notes_that_reconnects_were_not_tested(void **state)
+static void a_websocket_limit_notes_that_reconnects_were_not_tested(void **)
 {
-    (void)state;
     find_limit("machine a\nmachine b\nadd server chat on b websocket=yes maxConnections=20\n"
                "add client users on a to=chat op=ws connections=10 send=1/s\n",
                1);
@@ -222,9 +210,8 @@ static uint64_t run_until_oom_kill(const char *script)
     return kills.number ? now_ns : TIME_NEVER;
 }
 
-static void compression_exhausts_memory_only_if_a_long_run_does(void **state)
+static void compression_exhausts_memory_only_if_a_long_run_does(void **)
 {
-    (void)state;
     assert_int_equal(run_until_oom_kill(COMPRESSED_CHAT("204MiB")), TIME_NEVER);
     assert_int_equal(find_limit(COMPRESSED_CHAT("204MiB"), 1)->forecast.resource, GROWTH_NONE);
 
@@ -239,18 +226,16 @@ static void compression_exhausts_memory_only_if_a_long_run_does(void **state)
     assert_true(run_until_oom_kill(script) > LIMIT_SOAK_NS);
 }
 
-static void a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit(void **state)
+static void a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit(void **)
 {
-    (void)state;
     assert_int_equal(find_limit(WRITES("", "maxmemory=300mb", "keys=20000"), 1)->forecast.resource,
                      GROWTH_NONE);
     assert_int_equal(find_limit(WRITES("", "maxmemory=300mb", "keys=40000"), 1)->forecast.resource,
                      GROWTH_MEMORY);
 }
 
-static void an_aof_fills_the_disk_only_without_rewrites(void **state)
+static void an_aof_fills_the_disk_only_without_rewrites(void **)
 {
-    (void)state;
     const struct limit_result *result = find_limit(
         WRITES("disk-size=500MB", "appendonly=yes auto-aof-rewrite-min-size=256mb", "keys=10"), 1);
     assert_int_equal(result->forecast.resource, GROWTH_NONE);
@@ -263,9 +248,8 @@ static void an_aof_fills_the_disk_only_without_rewrites(void **state)
     "machine a\nmachine b\nadd server chat on b websocket=yes maxConnections=1599\n"               \
     "add client users on a to=chat op=ws connections=1600 room=10 send=0.05/s\n"
 
-static void the_limit_counts_only_users_who_can_connect(void **state)
+static void the_limit_counts_only_users_who_can_connect(void **)
 {
-    (void)state;
     assert_in_range(find_limit(ONE_USER_TOO_MANY, 1)->limit, 1530, 1599);
     assert_in_range(find_limit(ONE_USER_TOO_MANY "goal users.latency_p99 < 1s\n", 1)->limit, 1530,
                     1599);

@@ -36,7 +36,7 @@ static void assert_contains(const char *text, const char *expected)
         fail_msg("`%s` is not in `%s`", expected, text);
 }
 
-static void the_range_follows_the_runs(void **state)
+static void the_range_follows_the_runs(void **)
 {
     static const struct {
         struct limit_trial trial;
@@ -51,7 +51,6 @@ static void the_range_follows_the_runs(void **state)
                 {{.load = 120, .was_generator_limited = true}, {144, 150}},
                 {{.load = 175, .has_passed = true}, {175, 200}}};
     static struct limit_result result;
-    (void)state;
     for (size_t i = 0; i < COUNT(rows); i++)
         result.trials[result.trial_count++] = rows[i].trial;
 
@@ -63,11 +62,10 @@ static void the_range_follows_the_runs(void **state)
 }
 
 /* With one connection, the client itself can send only 10 requests a second. */
-static void a_failure_of_the_load_generator_stops_being_a_bound(void **state)
+static void a_failure_of_the_load_generator_stops_being_a_bound(void **)
 {
     struct limit_search *search = open_search(SHOP "connections=1\n", true);
     const struct limit_result *result = limit_result(search);
-    (void)state;
     while (result->stage != LIMIT_DIAGNOSING)
         assert_true(limit_work(search, 100));
     assert_in_range(limit_range_of(result, result->trial_count).failed, 10, 11);
@@ -83,12 +81,11 @@ static void a_failure_of_the_load_generator_stops_being_a_bound(void **state)
     limit_close(search);
 }
 
-static void a_deferred_follow_up_gives_the_same_report(void **state)
+static void a_deferred_follow_up_gives_the_same_report(void **)
 {
     static const char script[] = SHOP "connections=50\nset web queue=10\n";
     static char whole[4096], resumed[4096];
     const struct limit_options options = {.file = "my.lab"};
-    (void)state;
     struct limit_search *search = open_search(script, false);
     finish(search);
     const uint32_t all_runs = limit_result(search)->runs;
@@ -141,9 +138,8 @@ static void record_progress(const char *type, unsigned short columns, enum langu
     limit_close(search);
 }
 
-static void a_terminal_shows_the_range_on_one_line(void **state)
+static void a_terminal_shows_the_range_on_one_line(void **)
 {
-    (void)state;
     record_progress("xterm", 80, LANGUAGE_EN);
     assert_contains(output, "\033[KProvisional limit: at least 6 requests/s. Run 2: testing 12\r");
     assert_contains(output, "\033[KProvisional limit: 12 to 24 requests/s. Run 4: testing 18\r");
@@ -156,9 +152,8 @@ static void a_terminal_shows_the_range_on_one_line(void **state)
     assert_contains(output, "\033[K잠정 한계: 초당 요청 12~24건.\r");
 }
 
-static void a_dumb_terminal_gets_one_line_for_each_range(void **state)
+static void a_dumb_terminal_gets_one_line_for_each_range(void **)
 {
-    (void)state;
     record_progress("dumb", 80, LANGUAGE_EN);
     assert_contains(output, "Provisional limit: at least 12 requests/s.\r\n"
                             "Provisional limit: 12 to 24 requests/s.\r\n"
@@ -166,10 +161,9 @@ static void a_dumb_terminal_gets_one_line_for_each_range(void **state)
     assert_null(strchr(output, '\033'));
 }
 
-static void the_option_stops_after_the_same_headline(void **state)
+static void the_option_stops_after_the_same_headline(void **)
 {
     char headline[512] = "";
-    (void)state;
     assert_int_equal(sh("echo '" SHOP "connections=50' >$T/w.lab"), 0);
     assert_int_equal(sh("$O limit $T/w.lab --lang en 2>&1"), 0);
     assert_contains(output, "next bottleneck");

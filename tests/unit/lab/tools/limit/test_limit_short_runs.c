@@ -41,10 +41,9 @@ static unsigned count_runs_to_find_capacity(struct bisection *bisection, uint64_
     return runs;
 }
 
-static void an_estimate_changes_only_the_number_of_runs(void **state)
+static void an_estimate_changes_only_the_number_of_runs(void **)
 {
     struct bisection without_estimate, with_estimate;
-    (void)state;
     for (uint64_t capacity = 3000; capacity < 66000; capacity += 97) {
         unsigned runs = count_runs_to_find_capacity(&without_estimate, capacity, 0);
         for (uint64_t percent = 50; percent <= 150; percent += 2) {
@@ -58,10 +57,9 @@ static void an_estimate_changes_only_the_number_of_runs(void **state)
     assert_int_equal(count_runs_to_find_capacity(&with_estimate, 11100, 11100), 4);
 }
 
-static void other_cores_start_only_needed_runs_if_the_estimate_is_right(void **state)
+static void other_cores_start_only_needed_runs_if_the_estimate_is_right(void **)
 {
     static struct limit_verdict passed = {.has_passed = true}, failed;
-    (void)state;
     for (failed.estimate = 8000; failed.estimate < 16000; failed.estimate += 97) {
         struct bisection actual = {0};
         bisection_record(&actual, 8000, &passed);
@@ -76,14 +74,13 @@ static void other_cores_start_only_needed_runs_if_the_estimate_is_right(void **s
     }
 }
 
-static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void **state)
+static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void **)
 {
     static const char script[] =
         "machine a\nmachine b\nadd server chat on a websocket=yes maxConnections=5200\n"
         "add client crowd on b to=chat op=ws connections=5000 connect_rate=500/s send=0.2/s\n";
     const struct limit_options options = {.max_bottlenecks = 1, .seeds = 2};
     uint32_t runs = 0;
-    (void)state;
     for (unsigned jobs = 1; jobs <= 3; jobs += 2) {
         const struct limit_result *result = find_limit(script, options, jobs);
         assert_int_equal(result->limit, 5156);
@@ -102,11 +99,10 @@ static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void
 }
 
 /* Redis runs out of memory late in a run, long after a short run has passed. */
-static void a_late_failure_is_not_missed(void **state)
+static void a_late_failure_is_not_missed(void **)
 {
     static const char script[] = "machine a\nmachine b\nadd store cache on a maxmemory=24MiB\n"
                                  "add client shop on b to=cache op=set keys=unique rate=5000/s\n";
-    (void)state;
     uint64_t limit = find_limit(script, (struct limit_options){.skip_recovery = true}, 1)->limit;
     /* Five minutes of these keys must fit. */
     assert_in_range(limit, 200, 800);
@@ -116,11 +112,10 @@ static void a_late_failure_is_not_missed(void **state)
     assert_int_equal(find_limit(script, full_run_options, 1)->limit, limit);
 }
 
-static void the_polls_of_a_lasting_load_are_spread_over_their_interval(void **state)
+static void the_polls_of_a_lasting_load_are_spread_over_their_interval(void **)
 {
     struct limit_load_setting setting = {.connect_rate = 1000 * RATE_ONE};
     struct limit_change change;
-    (void)state;
     assert_false(limit_spread_polls(&setting, 3000, &change));
     setting.poll_interval_ns = 30 * SECOND_NS;
     assert_true(limit_spread_polls(&setting, 3000, &change));

@@ -10,18 +10,16 @@ static const struct source_line code_line = {"src/main/Demo.java", 7};
 static struct review *review;
 static struct import import;
 
-static int project_open(void **state)
+static int project_open(void **)
 {
-    (void)state;
     review = review_open(
         &(struct review_options){.language = LANGUAGE_EN, .folder = folder, .cpu_ns = 4 * MS_NS});
     import = (struct import){.component = "app", .facts = review->facts};
     return 0;
 }
 
-static int close_review(void **state)
+static int close_review(void **)
 {
-    (void)state;
     review_close(review);
     return 0;
 }
@@ -41,9 +39,8 @@ static const struct review_finding *find_finding(enum finding_kind kind, const c
     return NULL;
 }
 
-static void an_unread_configuration_leaves_only_questions(void **state)
+static void an_unread_configuration_leaves_only_questions(void **)
 {
-    (void)state;
     import_unknown_fact(&import, FACT_ANY_PROPERTY, NULL, code_line,
                         "a config server was not read");
     run_review();
@@ -57,9 +54,8 @@ static void an_unread_configuration_leaves_only_questions(void **state)
         assert_int_not_equal(review->findings[i].severity, SEVERITY_HIGH);
 }
 
-static void a_timeout_stays_above_a_blocking_read(void **state)
+static void a_timeout_stays_above_a_blocking_read(void **)
 {
-    (void)state;
     import_fact(&import, FACT_BLOCKING_READ, "redis", code_line, "XREAD blocks for 2 s")->number =
         2000;
     run_review();
@@ -71,9 +67,8 @@ static void a_timeout_stays_above_a_blocking_read(void **state)
         assert_null(strstr(finding->fixes[i].change, "200"));
 }
 
-static void a_blocking_read_of_unknown_length_gets_no_number(void **state)
+static void a_blocking_read_of_unknown_length_gets_no_number(void **)
 {
-    (void)state;
     import_fact(&import, FACT_BLOCKING_READ, "redis", code_line, "BLPOP blocks");
     run_review();
     const struct review_finding *finding = find_finding(FINDING_LONG_TIMEOUT, "redis");
@@ -81,9 +76,8 @@ static void a_blocking_read_of_unknown_length_gets_no_number(void **state)
     assert_null(strpbrk(finding->fixes[0].change, "0123456789"));
 }
 
-static void a_background_call_and_a_cache_are_only_notes(void **state)
+static void a_background_call_and_a_cache_are_only_notes(void **)
 {
-    (void)state;
     import_fact(&import, FACT_BACKGROUND_CALL, "redis", code_line, "@Async");
     import_fact(&import, FACT_CACHE_ONLY, "redis", code_line, "only @Cacheable");
     run_review();
@@ -93,10 +87,9 @@ static void a_background_call_and_a_cache_are_only_notes(void **state)
             assert_int_equal(review->findings[i].severity, SEVERITY_NOTE);
 }
 
-static void findings_are_ordered_by_severity(void **state)
+static void findings_are_ordered_by_severity(void **)
 {
     const struct source_line setting = {"application.yml", 6};
-    (void)state;
     for (unsigned instance = 0; instance < 2; instance++)
         fact_explain(
             &import,
@@ -126,9 +119,8 @@ static void findings_are_ordered_by_severity(void **state)
     assert_non_null(strstr(output, "dev.yml"));
 }
 
-static int write_project(void **state)
+static int write_project(void **)
 {
-    (void)state;
     assert_non_null(mkdtemp(folder));
     assert_int_equal(sh("mkdir -p src/main/resources"), 0);
     write_file("compose.yml", "services:\n  app:\n    build: .\n    ports: ['80:8080']\n"
@@ -145,9 +137,8 @@ static int write_project(void **state)
     return 0;
 }
 
-static int remove_project(void **state)
+static int remove_project(void **)
 {
-    (void)state;
     return sh("rm -r src compose.yml Dockerfile build.gradle") | rmdir(folder);
 }
 

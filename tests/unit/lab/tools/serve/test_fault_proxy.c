@@ -16,7 +16,7 @@ static enum target_error read_one(const char *argument)
 }
 
 /* These targets are only parsed. No proxy is opened with them. */
-static void only_loopback_targets_are_accepted(void **state)
+static void only_loopback_targets_are_accepted(void **)
 {
     static const char *const local_targets[] = {"db=127.0.0.1:5432", "a-b_1=127.255.0.9:1",
                                                 "db=[::1]:65535", "db=::1:80", "db=localhost:3306"};
@@ -25,7 +25,6 @@ static void only_loopback_targets_are_accepted(void **state)
         "db=127.1:1",      "db=127.0.0.1.invalid:1", "db=127.0.0.256:1", "db=127.0.0.01:1",
         "db=1270.0.0.1:1", "db=localhost.invalid:1", "db=128.0.0.1:1",   "db=:1",
         "db=2130706433:1", "db=[::ffff:192.0.2.1]:1"};
-    (void)state;
     for (size_t i = 0; i < sizeof local_targets / sizeof *local_targets; i++)
         assert_int_equal(read_one(local_targets[i]), TARGET_OK);
     for (size_t i = 0; i < sizeof remote_targets / sizeof *remote_targets; i++)
@@ -243,10 +242,9 @@ static void without_descriptors_the_proxy_resets_connections_and_continues(void 
     close(app);
 }
 
-static void a_server_that_is_down_is_reported_once(void **state)
+static void a_server_that_is_down_is_reported_once(void **)
 {
     static struct rig fixture;
-    (void)state;
     rig_open(&fixture, false);
     for (int i = 0; i < 2; i++) {
         int app = app_open(&fixture);

@@ -62,10 +62,7 @@ static void parse_in_chunks(struct text *text, struct string input, size_t first
     resp_parser_release(&parser);
 }
 
-#define SAID(words)                                                                                \
-    {                                                                                              \
-        words, sizeof(words) - 1                                                                   \
-    }
+#define SAID(words) {words, sizeof(words) - 1}
 
 /* The expected results are those of Redis 7.0.15. */
 static const struct {
@@ -94,9 +91,8 @@ static const struct {
     {SAID("POST / HTTP/1.1\r\nflushall\r\n"), "foreign\n"},
 };
 
-static void test_input_can_be_split_at_any_byte(void **state)
+static void test_input_can_be_split_at_any_byte(void **)
 {
-    (void)state;
     char output[1000];
     struct text text = TEXT(output);
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
@@ -124,9 +120,8 @@ static struct string make_large_set(uint32_t bytes)
 
 /* The oversized request's error must be returned in order, and the next request must still be
  * parsed. */
-static void test_an_oversized_request_gets_its_error_in_order(void **state)
+static void test_an_oversized_request_gets_its_error_in_order(void **)
 {
-    (void)state;
     static char output[REQUEST_BYTES_MAX + 100];
     struct text text = TEXT(output);
     struct string fits = make_large_set(REQUEST_BYTES_MAX - 20),
@@ -142,9 +137,8 @@ static void test_an_oversized_request_gets_its_error_in_order(void **state)
 
 /* An unterminated line, and arguments that are announced but never sent, must not exhaust
  * memory. */
-static void test_announced_sizes_do_not_allocate_memory(void **state)
+static void test_announced_sizes_do_not_allocate_memory(void **)
 {
-    (void)state;
     static char line[70000];
     static const char announcement[] = "*2147483647\r\n$536870912\r\nabc";
     const char *at = announcement;
@@ -164,9 +158,8 @@ static void test_announced_sizes_do_not_allocate_memory(void **state)
 
 #define MS UINT64_C(1000000)
 
-static void test_simulated_time_follows_the_wall_clock(void **state)
+static void test_simulated_time_follows_the_wall_clock(void **)
 {
-    (void)state;
     struct pace pace;
     pace_begin(&pace, 5000 * MS, 70 * MS);
     for (uint64_t ms = 0; ms <= 3000; ms += 100)
@@ -176,9 +169,8 @@ static void test_simulated_time_follows_the_wall_clock(void **state)
 }
 
 /* A program that was suspended for a minute continues where it was. */
-static void test_a_suspended_program_does_not_skip_time(void **state)
+static void test_a_suspended_program_does_not_skip_time(void **)
 {
-    (void)state;
     struct pace pace;
     pace_begin(&pace, 1000 * MS, 0);
     assert_int_equal(pace_due_ns(&pace, 1100 * MS), 100 * MS);
@@ -187,9 +179,8 @@ static void test_a_suspended_program_does_not_skip_time(void **state)
 }
 
 /* The computer can simulate only 40 ms in every 100 ms. */
-static void test_a_slow_computer_falls_behind(void **state)
+static void test_a_slow_computer_falls_behind(void **)
 {
-    (void)state;
     struct pace pace;
     uint64_t world_ns = 0;
     pace_begin(&pace, 0, 0);

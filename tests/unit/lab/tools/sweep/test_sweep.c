@@ -32,9 +32,8 @@ static void assert_output_has(const char *expected)
         fail_msg("no `%s` in: %s", expected, output);
 }
 
-static void the_lines_are_the_same_on_any_number_of_threads(void **state)
+static void the_lines_are_the_same_on_any_number_of_threads(void **)
 {
-    (void)state;
     assert_int_equal(sh("$S --csv --jobs 1 > one; $S --csv --jobs 3 > three; cmp one three"), 0);
     assert_int_equal(sh("cut -d, -f4,5,6 one"), 0);
     assert_string_equal(output, "combination,seed,cache.appendfsync\n1,1,everysec\n2,1,always\n"
@@ -42,9 +41,8 @@ static void the_lines_are_the_same_on_any_number_of_threads(void **state)
                                 "1,5,everysec\n2,5,always\n");
 }
 
-static void a_csv_row_has_the_digest_of_the_equivalent_run(void **state)
+static void a_csv_row_has_the_digest_of_the_equivalent_run(void **)
 {
-    (void)state;
     assert_int_equal(sh("D=$(sed -n 7p one | cut -d, -f12); test ${#D} = 16 && "
                         "$O run w.lab --json --seed 3 --set cache.appendfsync=always |"
                         "grep -c \"\\\"digest\\\":\\\"$D\\\"\""),
@@ -52,9 +50,8 @@ static void a_csv_row_has_the_digest_of_the_equivalent_run(void **state)
 }
 
 /* These settings apply from the start, so runs with the same seed share no common prefix. */
-static void each_setting_has_a_run_of_its_own(void **state)
+static void each_setting_has_a_run_of_its_own(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("for sync in everysec always; do "
            "$O run w.lab --json --seed 2 --set cache.appendfsync=$sync |"
@@ -66,9 +63,8 @@ static void each_setting_has_a_run_of_its_own(void **state)
 
 /* A file with that line after a `run`, the command that repeats the run and a shared run all
  * agree. */
-static void a_timed_setting_applies_at_its_time(void **state)
+static void a_timed_setting_applies_at_its_time(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("digest() { $O run --json \"$@\" | sed 's/.*\"digest\":\"\\([0-9a-f]*\\).*/\\1/'; };"
            "$O sweep w.lab --seeds 2 --csv --no-header --vary '@400ms=,kill cache'"
@@ -93,9 +89,8 @@ static void a_timed_setting_applies_at_its_time(void **state)
     assert_string_equal(output, "80\n");
 }
 
-static void the_worst_run_has_the_lowest_hit_rate(void **state)
+static void the_worst_run_has_the_lowest_hit_rate(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("printf '%s\\n' 'machine h1' 'machine h2' 'add mysql db on h1' 'add store cache on h2'"
            " 'add server web on h2 calls=db cache=cache calls_op=select calls_keys=2000'"
@@ -108,9 +103,8 @@ static void the_worst_run_has_the_lowest_hit_rate(void **state)
 }
 
 /* More `replicas` are a benefit to a database but a cost to an autoscaler. */
-static void a_merge_keeps_which_direction_is_worse_for_an_ambiguous_metric(void **state)
+static void a_merge_keeps_which_direction_is_worse_for_an_ambiguous_metric(void **)
 {
-    (void)state;
     assert_int_equal(
         sh("printf '%s\\n' 'machine h1' 'machine h2' 'add mysql db on h1'"
            " 'add mysql copy on h2 replicaof=db' 'run 5s' > standby.lab;"
@@ -121,9 +115,8 @@ static void a_merge_keeps_which_direction_is_worse_for_an_ambiguous_metric(void 
     assert_output_has("kill copy");
 }
 
-static void shards_can_be_merged_in_any_order(void **state)
+static void shards_can_be_merged_in_any_order(void **)
 {
-    (void)state;
     assert_int_equal(sh("for i in 1 2 3; do $S --csv --shard $i/3 > part$i; done;"
                         "cat part3 part1 part2 part1 | sort -r | sed 's/$/\\r/' > all;"
                         "$O merge --csv all | cmp - one && cat part1 part2 part3 | grep -v ^file |"
@@ -138,9 +131,8 @@ static void shards_can_be_merged_in_any_order(void **state)
     assert_string_equal(output, "2\n");
 }
 
-static void an_invalid_line_is_reported_with_its_position(void **state)
+static void an_invalid_line_is_reported_with_its_position(void **)
 {
-    (void)state;
     assert_int_equal(sh("head -c -9 one > torn; $O merge part1 torn 2>&1"), 2);
     assert_output_has("torn:9:1: this is not a complete row");
     assert_int_equal(sh("$O merge w.lab 2>&1"), 2);
@@ -155,7 +147,7 @@ static void an_invalid_line_is_reported_with_its_position(void **state)
 }
 
 /* Every error is reported before anything runs, in one line or with the usage. */
-static void invalid_arguments_are_reported_before_any_run(void **state)
+static void invalid_arguments_are_reported_before_any_run(void **)
 {
     static const char *const rows[][2] = {
         {"--vary cache.apendfsync=no", "did you mean `appendfsync`?"},
@@ -177,7 +169,6 @@ static void invalid_arguments_are_reported_before_any_run(void **state)
         {"--csv --json", "cannot be used together"},
         {"--no-header", "`--no-header` requires `--csv`"},
         {"--frob", "unknown option `--frob`"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[256];
         snprintf(line, sizeof line, "$O sweep w.lab %s 2>&1", rows[i][0]);
@@ -189,9 +180,8 @@ static void invalid_arguments_are_reported_before_any_run(void **state)
 
 /* If one value causes an error, the runs with the other value are still printed, and the exit
  * status reports the failure. */
-static void a_failed_run_prints_the_command_that_reproduces_it(void **state)
+static void a_failed_run_prints_the_command_that_reproduces_it(void **)
 {
-    (void)state;
     assert_int_equal(sh("{ grep -v run w.lab; echo 'at 1s remove orders'; echo 'run 1s';"
                         "echo 'set orders rate=5/s'; } > f.lab;"
                         "$O sweep f.lab --seeds 4 --csv 2>&1 >lines"),
@@ -208,14 +198,13 @@ static void a_failed_run_prints_the_command_that_reproduces_it(void **state)
 }
 
 /* The values are chosen so that their ranks can be counted by hand. */
-static void statistics_are_values_from_actual_runs(void **state)
+static void statistics_are_values_from_actual_runs(void **)
 {
     struct sweep_results results = {
         .columns = {.metric_count = 2,
                     .metrics = {{"a.acked_lost", UNIT_COUNT, SENSE_HARM},
                                 {"a.acked", UNIT_COUNT, SENSE_BENEFIT}}}};
     const char *const labels[] = {"w.lab", "", "", "1"};
-    (void)state;
     for (unsigned i = 0; i < 40; i++) {
         struct sweep_run *run = sweep_run_new(&results.columns);
         run->group = sweep_group(&results, 1, labels);
@@ -237,9 +226,8 @@ static void statistics_are_values_from_actual_runs(void **state)
     sweep_close(&results);
 }
 
-static int folder_make(void **state)
+static int folder_make(void **)
 {
-    (void)state;
     return mkdtemp(folder) && sh("printf 'machine redis-1\\nmachine app-1\\n"
                                  "add store cache on redis-1 save=\"\" appendonly=yes\\n"
                                  "add client orders on app-1 to=cache op=set rate=20/s\\nrun "
@@ -248,9 +236,8 @@ static int folder_make(void **state)
                : 1;
 }
 
-static int folder_remove(void **state)
+static int folder_remove(void **)
 {
-    (void)state;
     return sh("rm -r \"$PWD\"");
 }
 

@@ -167,11 +167,10 @@ static void run_and_compare(struct sweep_plan *plan, struct tally *comparison)
     sweep_plan_close(plan);
 }
 
-static void a_run_from_a_copy_equals_a_separate_run(void **state)
+static void a_run_from_a_copy_equals_a_separate_run(void **)
 {
     struct tally comparison = {0};
     struct sweep_plan plan;
-    (void)state;
     for (uint64_t seed = 1; seed <= CASES; seed++) {
         rng_state = seed;
         make_random_plan(&plan, &columns);
@@ -202,10 +201,9 @@ static uint64_t count_copied_runs(const char *script_tail, const char *first_set
     return comparison.copied;
 }
 
-static void each_common_prefix_is_simulated_once(void **state)
+static void each_common_prefix_is_simulated_once(void **)
 {
     static const char faults[] = "@2s=,kill cache,kill web";
-    (void)state;
     for (uint32_t jobs = 1; jobs <= 16; jobs *= 4) {
         assert_int_equal(count_copied_runs("run 3s\n", faults, "orders.rate@1s=5/s,9/s", jobs),
                          18 - 3);

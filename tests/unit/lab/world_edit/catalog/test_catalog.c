@@ -67,9 +67,8 @@ static void report_problem(const char *problem)
     problem_count++;
 }
 
-static void count_warning(void *user, const struct warning *warning)
+static void count_warning(void *, const struct warning *warning)
 {
-    (void)user;
     report_problem(warning->text);
 }
 
@@ -123,9 +122,8 @@ static void assert_change_builds(const char *changed, const struct change *chang
     session_close(session);
 }
 
-static void every_change_is_refused_or_builds_and_is_then_in_place(void **state)
+static void every_change_is_refused_or_builds_and_is_then_in_place(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof systems / sizeof *systems; i++) {
         struct session *session = open_system(systems[i]);
         const struct world *world = world_of(session);
@@ -149,9 +147,8 @@ static void every_change_is_refused_or_builds_and_is_then_in_place(void **state)
     assert_int_equal(problem_count, 0);
 }
 
-static void the_rows_are_complete(void **state)
+static void the_rows_are_complete(void **)
 {
-    (void)state;
     for (size_t index = 0; index < catalog_count(); index++) {
         const struct change *change = catalog_get(index);
         assert_ptr_equal(catalog_find(change->id), change);
@@ -173,7 +170,7 @@ static void the_rows_are_complete(void **state)
     }
 }
 
-static void a_change_has_these_commands(void **state)
+static void a_change_has_these_commands(void **)
 {
     static const struct {
         const char *script, *change, *chosen, *line; /* Without a line, it is refused. */
@@ -200,7 +197,6 @@ static void a_change_has_these_commands(void **state)
                  {tiers, "server-alone", "api", "set web calls=lb,redis"},
                  {tiers, "no-retries", "users", NULL},
                  {limited_redis, "redis-eviction", "redis", "set redis maxmemory=32768kb"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct session *session = open_system(cases[i].script);
         char *changed =
@@ -212,9 +208,8 @@ static void a_change_has_these_commands(void **state)
     }
 }
 
-static void a_block_fits_only_its_program(void **state)
+static void a_block_fits_only_its_program(void **)
 {
-    (void)state;
     struct session *nginx = open_system(one_server), *haproxy = open_system(pods);
     assert_true(change_block_fits("nginx-spare", world_of(nginx)));
     assert_false(change_block_fits("nginx-spare", world_of(haproxy)));

@@ -7,18 +7,16 @@
 
 #define NO_SPACE "Error writing to the AOF file: No space left on device"
 
-static void a_disabled_aof_buffers_nothing(void **unused)
+static void a_disabled_aof_buffers_nothing(void **)
 {
-    (void)unused;
     open_redis("appendfsync=always");
     play("SET a 1; wait 1100");
     assert_values("mem_aof_buffer:0 cache.aof_fsyncs:0");
     assert_files("");
 }
 
-static void select_is_written_when_the_database_changes(void **unused)
+static void select_is_written_when_the_database_changes(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; SET b 1");
     assert_values("aof_current_size:77 cache.bytes_written:77 aof_buffer_length:0");
@@ -31,9 +29,8 @@ static void select_is_written_when_the_database_changes(void **unused)
     assert_values("cache.keys:6 aof_base_size:89 aof_current_size:344");
 }
 
-static void debug_populate_bypasses_the_aof(void **unused)
+static void debug_populate_bypasses_the_aof(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; DEBUG POPULATE 3; SET b 1; SET c 1");
     assert_files("* 1.incr.aof:104 *");
@@ -41,9 +38,8 @@ static void debug_populate_bypasses_the_aof(void **unused)
     assert_values("cache.keys:3");
 }
 
-static void everysec_fsyncs_once_in_each_second_with_new_data(void **unused)
+static void everysec_fsyncs_once_in_each_second_with_new_data(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=50ms; SET a 1; until 1000");
     assert_values("aof_pending_bio_fsync:0 cache.aof_fsyncs:0");
@@ -59,9 +55,8 @@ static void everysec_fsyncs_once_in_each_second_with_new_data(void **unused)
     assert_log("");
 }
 
-static void a_restart_does_not_fsync_the_loaded_file(void **unused)
+static void a_restart_does_not_fsync_the_loaded_file(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; until 2000");
     restart_redis();
@@ -72,9 +67,8 @@ static void a_restart_does_not_fsync_the_loaded_file(void **unused)
     assert_values("cache.aof_fsyncs:0");
 }
 
-static void appendfsync_no_leaves_the_file_to_the_kernel(void **unused)
+static void appendfsync_no_leaves_the_file_to_the_kernel(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=no");
     play("until 1500; SET a 1; until 3000");
     assert_values("cache.aof_fsyncs:0 a.page_cache_dirty:50");
@@ -82,9 +76,8 @@ static void appendfsync_no_leaves_the_file_to_the_kernel(void **unused)
     assert_values("cache.aof_fsyncs:1 a.page_cache_dirty:0");
 }
 
-static void always_replies_after_the_fsync(void **unused)
+static void always_replies_after_the_fsync(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=always latency-monitor-threshold=1");
     play("set a fsync=50ms; until 1080");
     write_orders("cache", 1, "");
@@ -97,18 +90,16 @@ static void always_replies_after_the_fsync(void **unused)
     assert_values("cache.aof_fsyncs:1");
 }
 
-static void always_blocks_other_clients_when_it_is_turned_on(void **unused)
+static void always_blocks_other_clients_when_it_is_turned_on(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=50ms; until 10; SET a 1; CONFIG SET appendfsync always");
     write_orders("cache", 1, "");
     assert_values("cache.keys:1");
 }
 
-static void a_child_suspends_fsync_only_with_no_appendfsync_on_rewrite(void **unused)
+static void a_child_suspends_fsync_only_with_no_appendfsync_on_rewrite(void **)
 {
-    (void)unused;
     static const char *const policies[] = {"always", "everysec"};
     for (size_t i = 0; i < 2; i++) {
         open_redis("appendonly=yes rdb-key-save-delay=3000000");
@@ -129,9 +120,8 @@ static void open_with_slow_fsync(void)
     play("set a fsync=20s; until 1000; SET a 1");
 }
 
-static void a_write_is_postponed_for_two_clock_seconds(void **unused)
+static void a_write_is_postponed_for_two_clock_seconds(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("until 1950; SET b 1; -n 1 SET c 1; DEBUG POPULATE 2; -n 1 SET d 1; until 3000");
     assert_values("cache.aof_buffer_length:104 cache.aof_delayed_fsync:0");
@@ -146,25 +136,22 @@ static void a_write_is_postponed_for_two_clock_seconds(void **unused)
     assert_files("* 1.incr.aof:154 *");
 }
 
-static void another_policy_does_not_wait_for_the_background_fsync(void **unused)
+static void another_policy_does_not_wait_for_the_background_fsync(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("CONFIG SET appendfsync no; SET b 1");
     assert_values("aof_buffer_length:0");
 }
 
-static void turning_the_aof_off_writes_the_postponed_buffer(void **unused)
+static void turning_the_aof_off_writes_the_postponed_buffer(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("until 7000; SET b 1; CONFIG SET appendonly no");
     assert_files("* 1.incr.aof:77 *");
 }
 
-static void a_journal_commit_blocks_the_write_and_every_client(void **unused)
+static void a_journal_commit_blocks_the_write_and_every_client(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("until 5000; SET b 1; until 7100");
     write_orders("cache", 1, "timeout=20s");
@@ -176,9 +163,8 @@ static void a_journal_commit_blocks_the_write_and_every_client(void **unused)
     assert_output("--raw LATENCY HISTORY aof-write-pending-fsync", "*\n[34]???");
 }
 
-static void the_aof_may_be_turned_off_while_a_write_blocks(void **unused)
+static void the_aof_may_be_turned_off_while_a_write_blocks(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("until 5000; SET b 1; until 7100; CONFIG SET appendonly no; until 11500");
     write_orders("cache", 1, "");
@@ -186,9 +172,8 @@ static void the_aof_may_be_turned_off_while_a_write_blocks(void **unused)
     assert_trace_count(TRACE_WRITTEN, 2);
 }
 
-static void always_still_fsyncs_after_a_blocked_write(void **unused)
+static void always_still_fsyncs_after_a_blocked_write(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("until 7010; CONFIG SET appendfsync always");
     write_orders("cache", 1, "timeout=60s");
@@ -198,9 +183,8 @@ static void always_still_fsyncs_after_a_blocked_write(void **unused)
     assert_values("c1.acked:1");
 }
 
-static void a_short_write_is_undone_and_retried(void **unused)
+static void a_short_write_is_undone_and_retried(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; until 1000");
     leave_disk_space(26);
@@ -215,9 +199,8 @@ static void a_short_write_is_undone_and_retried(void **unused)
     assert_values("cache.keys:3");
 }
 
-static void write_errors_are_logged_more_than_30_seconds_apart(void **unused)
+static void write_errors_are_logged_more_than_30_seconds_apart(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("fill-disk a; SET a 1");
     assert_log(NO_SPACE);
@@ -231,9 +214,8 @@ static void write_errors_are_logged_more_than_30_seconds_apart(void **unused)
 }
 
 /* See bioProcessBackgroundJobs and startAppendOnly. */
-static void a_failed_background_fsync_rejects_writes_until_the_aof_is_reopened(void **unused)
+static void a_failed_background_fsync_rejects_writes_until_the_aof_is_reopened(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; fail-disk a; until 1100; mend-disk a; until 3000");
     assert_log("Fail to fsync the AOF file: Input/output error");
@@ -243,18 +225,16 @@ static void a_failed_background_fsync_rejects_writes_until_the_aof_is_reopened(v
     assert_output("SET b 1", "OK");
 }
 
-static void reopening_ignores_an_fsync_that_failed_while_the_aof_was_off(void **unused)
+static void reopening_ignores_an_fsync_that_failed_while_the_aof_was_off(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("CONFIG SET appendonly no; fail-disk a; until 45000; mend-disk a; set a fsync=1ms");
     play("CONFIG SET appendonly yes");
     assert_output("SET b 1", "OK");
 }
 
-static void always_exits_without_a_reply_if_the_write_fails(void **unused)
+static void always_exits_without_a_reply_if_the_write_fails(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=always");
     play("fill-disk a");
     write_orders("cache", 1, "");
@@ -264,9 +244,8 @@ static void always_exits_without_a_reply_if_the_write_fails(void **unused)
     assert_values("cache.up:0 c1.acked:0");
 }
 
-static void always_exits_without_a_reply_if_the_fsync_fails(void **unused)
+static void always_exits_without_a_reply_if_the_fsync_fails(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=always");
     play("set a fsync=50ms");
     write_orders("cache", 1, "");
@@ -277,9 +256,8 @@ static void always_exits_without_a_reply_if_the_fsync_fails(void **unused)
     assert_trace_count(TRACE_FSYNCED, 0);
 }
 
-static void a_buffer_with_two_databases_can_be_cut_between_them(void **unused)
+static void a_buffer_with_two_databases_can_be_cut_between_them(void **)
 {
-    (void)unused;
     open_with_slow_fsync();
     play("SET b 1; -n 1 MSET c 1 d 1; -n 2 SET e 1; until 3100");
     play("kill cache; truncate-file cache aof 150; start cache; wait 10");
@@ -287,17 +265,15 @@ static void a_buffer_with_two_databases_can_be_cut_between_them(void **unused)
     assert_files("* 1.incr.aof:142 *");
 }
 
-static void an_fsync_that_ends_late_is_followed_by_the_next_at_once(void **unused)
+static void an_fsync_that_ends_late_is_followed_by_the_next_at_once(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=3500ms; until 1000; SET a 1; SET b 1; until 4700");
     assert_values("cache.aof_fsyncs:1 aof_pending_bio_fsync:1");
 }
 
-static void writeback_protects_the_writes_that_it_reached(void **unused)
+static void writeback_protects_the_writes_that_it_reached(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=no");
     write_orders("cache", 2, "");
     play("until 36000");

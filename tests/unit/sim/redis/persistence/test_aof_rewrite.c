@@ -13,9 +13,8 @@
 #define MANIFEST_ERROR                                                                             \
     "Error trying to write the temporary AOF manifest file temp-appendonly.aof.manifest: "
 
-static void a_rewrite_opens_a_new_file_and_then_replaces_the_old_ones(void **unused)
+static void a_rewrite_opens_a_new_file_and_then_replaces_the_old_ones(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes appendfsync=no rdb-key-save-delay=2000000");
     play("until 1010; SET a 1; BGREWRITEAOF; wait 10; SET b 1; until 3000");
     assert_log(STARTED);
@@ -37,18 +36,16 @@ static void a_rewrite_opens_a_new_file_and_then_replaces_the_old_ones(void **unu
     assert_values("cache.keys:2 rdb_last_load_keys_loaded:0");
 }
 
-static void two_digit_sequence_numbers_lengthen_the_manifest(void **unused)
+static void two_digit_sequence_numbers_lengthen_the_manifest(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     for (unsigned i = 0; i < 9; i++)
         play("BGREWRITEAOF; wait 110");
     assert_files("10.base.rdb:89 10.incr.aof:0 manifest:92");
 }
 
-static void the_new_file_is_fsynced_in_the_next_second(void **unused)
+static void the_new_file_is_fsynced_in_the_next_second(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; until 2010; BGREWRITEAOF; wait 10; SET b 1; until 2999");
     assert_values("a.page_cache_dirty:50 cache.aof_fsyncs:1");
@@ -56,9 +53,8 @@ static void the_new_file_is_fsynced_in_the_next_second(void **unused)
     assert_values("a.page_cache_dirty:0");
 }
 
-static void clients_wait_for_both_fsyncs_of_the_manifest(void **unused)
+static void clients_wait_for_both_fsyncs_of_the_manifest(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=30ms; until 10; BGREWRITEAOF");
     write_orders("cache", 1, "");
@@ -72,9 +68,8 @@ static void clients_wait_for_both_fsyncs_of_the_manifest(void **unused)
     assert_values("c2.acked:1 aof_rewrite_in_progress:0");
 }
 
-static void a_rewrite_that_is_about_to_fork_excludes_other_children(void **unused)
+static void a_rewrite_that_is_about_to_fork_excludes_other_children(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SAVE; BGREWRITEAOF");
     assert_output("BGSAVE", "*ERR Another child process is active*");
@@ -87,9 +82,8 @@ static void a_rewrite_that_is_about_to_fork_excludes_other_children(void **unuse
     assert_files("3.base.rdb:89 3.incr.aof:0 dump.rdb:89 manifest:88");
 }
 
-static void an_automatic_rewrite_needs_more_than_the_minimum_size(void **unused)
+static void an_automatic_rewrite_needs_more_than_the_minimum_size(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes auto-aof-rewrite-min-size=50");
     play("SET a 1; wait 300; set cache auto-aof-rewrite-percentage=0 auto-aof-rewrite-min-size=49; "
          "wait 300");
@@ -103,9 +97,8 @@ static void an_automatic_rewrite_needs_more_than_the_minimum_size(void **unused)
 }
 
 /* redis-server left the same files. */
-static void a_rewrite_with_the_aof_off_leaves_only_a_base(void **unused)
+static void a_rewrite_with_the_aof_off_leaves_only_a_base(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; CONFIG SET appendonly no; BGREWRITEAOF; wait 200");
     assert_files("2.base.rdb:99 manifest:44");
@@ -115,9 +108,8 @@ static void a_rewrite_with_the_aof_off_leaves_only_a_base(void **unused)
     assert_values("cache.keys:1");
 }
 
-static void turning_the_aof_on_logs_to_a_temporary_file(void **unused)
+static void turning_the_aof_on_logs_to_a_temporary_file(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=300000");
     play("SET a 1; until 10; set cache appendonly=yes; wait 5; SET b 1");
     assert_files("temp-appendonly.aof.incr:50 temp-rewriteaof-?002.aof:*");
@@ -130,9 +122,8 @@ static void turning_the_aof_on_logs_to_a_temporary_file(void **unused)
     assert_values("cache.keys:2");
 }
 
-static void turning_the_aof_on_waits_for_a_snapshot(void **unused)
+static void turning_the_aof_on_waits_for_a_snapshot(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=100000");
     play("SET a 1; BGSAVE; CONFIG SET appendonly yes; SET b 1");
     assert_log("*\nAOF was enabled but there is already another background operation. An AOF "
@@ -143,9 +134,8 @@ static void turning_the_aof_on_waits_for_a_snapshot(void **unused)
     assert_files("1.base.rdb:104 1.incr.aof:0 dump.rdb:99 manifest:88");
 }
 
-static void turning_the_aof_on_restarts_a_running_rewrite(void **unused)
+static void turning_the_aof_on_restarts_a_running_rewrite(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=100000");
     play("SET a 1; BGREWRITEAOF; wait 50; SET b 1; CONFIG SET appendonly yes; until 240");
     assert_files("temp-appendonly.aof.incr:0 temp-rewriteaof-?003.aof:*");
@@ -156,9 +146,8 @@ static void turning_the_aof_on_restarts_a_running_rewrite(void **unused)
     assert_files("1.base.rdb:104 1.incr.aof:0 manifest:88");
 }
 
-static void turning_the_aof_off_cancels_a_running_or_unreaped_rewrite(void **unused)
+static void turning_the_aof_off_cancels_a_running_or_unreaped_rewrite(void **)
 {
-    (void)unused;
     for (unsigned delay_us = 0; delay_us <= 500000; delay_us += 500000) {
         open_redis("appendonly=yes");
         play("set cache rdb-key-save-delay=%u; SET a 1; BGREWRITEAOF; wait 50; SET b 1", delay_us);
@@ -169,17 +158,15 @@ static void turning_the_aof_off_cancels_a_running_or_unreaped_rewrite(void **unu
     }
 }
 
-static void turning_the_aof_off_cancels_a_scheduled_rewrite_but_no_snapshot(void **unused)
+static void turning_the_aof_off_cancels_a_scheduled_rewrite_but_no_snapshot(void **)
 {
-    (void)unused;
     open_redis("");
     play("BGSAVE; CONFIG SET appendonly yes; CONFIG SET appendonly no; wait 500");
     assert_files("dump.rdb:89");
 }
 
-static void an_abandoned_temporary_file_is_emptied_before_reuse(void **unused)
+static void an_abandoned_temporary_file_is_emptied_before_reuse(void **)
 {
-    (void)unused;
     open_redis("");
     play("until 10; set cache appendonly=yes; wait 5; INCR n; INCR n; set cache appendonly=no");
     play("INCR n; set cache appendonly=yes; wait 200; INCR n");
@@ -187,9 +174,8 @@ static void an_abandoned_temporary_file_is_emptied_before_reuse(void **unused)
     assert_output("GET n", "\"4\"");
 }
 
-static void toggling_the_aof_during_a_manifest_fsync_loses_nothing(void **unused)
+static void toggling_the_aof_during_a_manifest_fsync_loses_nothing(void **)
 {
-    (void)unused;
     for (unsigned at_ms = 15; at_ms <= 105; at_ms += 90) {
         open_redis("appendonly=yes");
         play("set a fsync=10ms; until 10; BGREWRITEAOF; until %u", at_ms);
@@ -201,9 +187,8 @@ static void toggling_the_aof_during_a_manifest_fsync_loses_nothing(void **unused
     }
 }
 
-static void a_rewrite_that_cannot_open_its_files_is_not_counted(void **unused)
+static void a_rewrite_that_cannot_open_its_files_is_not_counted(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"fill-disk a", MANIFEST_ERROR "No space left on device"},
         {"fail-disk a", MANIFEST_ERROR "Input/output error"},
@@ -222,9 +207,8 @@ static void a_rewrite_that_cannot_open_its_files_is_not_counted(void **unused)
     }
 }
 
-static void a_failed_child_leaves_the_old_files_in_use(void **unused)
+static void a_failed_child_leaves_the_old_files_in_use(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; BGREWRITEAOF; fill-disk a; wait 200; free-disk a; SET b 1");
     assert_log(STARTED "\nWrite error writing append only file on disk: No space left on "
@@ -238,9 +222,8 @@ static void a_failed_child_leaves_the_old_files_in_use(void **unused)
     assert_files("2.base.rdb:104 3.incr.aof:0 manifest:88");
 }
 
-static void a_new_base_without_a_manifest_is_removed(void **unused)
+static void a_new_base_without_a_manifest_is_removed(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; BGREWRITEAOF; wait 50; fill-disk a; wait 100");
     assert_log(STARTED "\n" CHILD_DONE "\n" MANIFEST_ERROR "No space left on device");
@@ -248,9 +231,8 @@ static void a_new_base_without_a_manifest_is_removed(void **unused)
     assert_values("aof_rewrites_consecutive_failures:1 aof_rewrite_in_progress:0");
 }
 
-static void a_killed_child_is_reported_with_its_signal(void **unused)
+static void a_killed_child_is_reported_with_its_signal(void **)
 {
-    (void)unused;
     open_redis("");
     fork_and_run_out_of_memory("BGREWRITEAOF");
     play("wait 200");
@@ -258,9 +240,8 @@ static void a_killed_child_is_reported_with_its_signal(void **unused)
     assert_files("");
 }
 
-static void a_failed_fork_fails_the_rewrite(void **unused)
+static void a_failed_fork_fails_the_rewrite(void **)
 {
-    (void)unused;
     open_redis("");
     play("set a ram=32MiB overcommit_memory=2");
     output_of("BGREWRITEAOF");
@@ -268,9 +249,8 @@ static void a_failed_fork_fails_the_rewrite(void **unused)
     assert_values("aof_last_bgrewrite_status:err aof_rewrites:1 aof_rewrite_in_progress:0");
 }
 
-static void a_failed_first_rewrite_drops_its_buffer_and_is_retried(void **unused)
+static void a_failed_first_rewrite_drops_its_buffer_and_is_retried(void **)
 {
-    (void)unused;
     open_redis("");
     play("until 10; fill-disk a; set cache appendonly=yes; wait 10; INCR n; until 150");
     assert_files("");
@@ -282,9 +262,8 @@ static void a_failed_first_rewrite_drops_its_buffer_and_is_retried(void **unused
 }
 
 /* See aofRewriteLimited. */
-static void the_delay_after_three_failures_doubles_up_to_an_hour(void **unused)
+static void the_delay_after_three_failures_doubles_up_to_an_hour(void **)
 {
-    (void)unused;
     static const unsigned delays_min[] = {1, 2, 4, 8, 16, 32, 60};
     unsigned retry_ms = 0;
     open_redis("");
@@ -304,35 +283,31 @@ static void the_delay_after_three_failures_doubles_up_to_an_hour(void **unused)
 }
 
 /* See bgrewriteaofCommand. */
-static void a_scheduled_manual_rewrite_resets_the_retry_limit(void **unused)
+static void a_scheduled_manual_rewrite_resets_the_retry_limit(void **)
 {
-    (void)unused;
     open_redis("");
     play("fill-disk a; CONFIG SET appendonly yes; until 1000; BGSAVE; BGREWRITEAOF; until 2000");
     assert_values("aof_rewrites:6 aof_rewrites_consecutive_failures:3");
     assert_log("*retry in 1 minutes\n*retry in 1 minutes");
 }
 
-static void turning_the_aof_on_again_changes_nothing(void **unused)
+static void turning_the_aof_on_again_changes_nothing(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("CONFIG SET appendonly yes; add store lead on b; set cache replicaof=lead; REPLICAOF NO "
          "ONE; wait 200");
     assert_values("aof_rewrites:0");
 }
 
-static void a_write_between_two_attempts_is_only_in_the_base(void **unused)
+static void a_write_between_two_attempts_is_only_in_the_base(void **)
 {
-    (void)unused;
     open_redis("");
     play("until 10; fill-disk a; set cache appendonly=yes; until 150; SET a 1");
     assert_values("aof_buffer_length:0 aof_last_write_status:ok");
 }
 
-static void a_scheduled_first_rewrite_waits_for_permission(void **unused)
+static void a_scheduled_first_rewrite_waits_for_permission(void **)
 {
-    (void)unused;
     open_redis("");
     play("until 10; BGSAVE; CONFIG SET appendonly yes; wait 20; $ mkdir appendonlydir; until 250");
     assert_log("*\nCan't open the append-only file temp-appendonly.aof.incr: Permission denied");
@@ -340,9 +315,8 @@ static void a_scheduled_first_rewrite_waits_for_permission(void **unused)
     assert_values("aof_rewrites:1 aof_last_bgrewrite_status:ok");
 }
 
-static void always_exits_if_a_forced_flush_fails(void **unused)
+static void always_exits_if_a_forced_flush_fails(void **)
 {
-    (void)unused;
     static const char *const commands[] = {"BGREWRITEAOF; fill-disk a",
                                            "fill-disk a; CONFIG SET appendonly no"};
     for (size_t i = 0; i < 2; i++) {
@@ -353,9 +327,8 @@ static void always_exits_if_a_forced_flush_fails(void **unused)
     }
 }
 
-static void bgrewriteaof_fails_if_the_manifest_cannot_be_written(void **unused)
+static void bgrewriteaof_fails_if_the_manifest_cannot_be_written(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     leave_disk_space(131);
     assert_output("BGREWRITEAOF", "*ERR Can't execute an AOF background rewriting. *");
@@ -372,9 +345,8 @@ static void bgrewriteaof_fails_if_the_manifest_cannot_be_written(void **unused)
 }
 
 /* See writeAofManifestFile and openNewIncrAofForAppend. */
-static void a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open(void **unused)
+static void a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=20ms; until 10; SET a 1; BGREWRITEAOF; fail-disk a");
     write_orders("cache", 1, "op=get");
@@ -389,9 +361,8 @@ static void a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open(void **
     assert_values("cache.keys:2");
 }
 
-static void a_failed_second_fsync_of_the_manifest_removes_the_new_base(void **unused)
+static void a_failed_second_fsync_of_the_manifest_removes_the_new_base(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("set a fsync=10ms; until 10; SET a 1; BGREWRITEAOF; until 105; fail-disk a; until 150");
     assert_log(STARTED "\n" CHILD_DONE "\n" FSYNC_ERROR);
@@ -400,26 +371,23 @@ static void a_failed_second_fsync_of_the_manifest_removes_the_new_base(void **un
 }
 
 /* See aofOpenIfNeededOnServerStart. */
-static void a_failed_fsync_of_the_first_manifest_prevents_the_start(void **unused)
+static void a_failed_fsync_of_the_first_manifest_prevents_the_start(void **)
 {
-    (void)unused;
     open_redis("");
     play("kill cache; set cache appendonly=yes; start cache; fail-disk a; wait 50");
     assert_log("*\n" FSYNC_ERROR);
     assert_false(component_at(cache.world, cache.id)->up);
 }
 
-static void bgrewriteaof_fails_without_permission(void **unused)
+static void bgrewriteaof_fails_without_permission(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("$ chmod 500 appendonlydir");
     assert_output("BGREWRITEAOF", "*ERR Can't execute *");
 }
 
-static void a_failed_fsync_does_not_reopen_an_aof_that_was_turned_off(void **unused)
+static void a_failed_fsync_does_not_reopen_an_aof_that_was_turned_off(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("until 10; BGREWRITEAOF; set cache appendonly=no; fail-disk a; wait 50");
     assert_log(FSYNC_ERROR);

@@ -34,9 +34,8 @@ static bool is_busy(const char *pattern)
 }
 
 /* Under Debian's umask of 007, fopen gives 0660, open(0644) gives 0640, and mkdir(0755) 0750. */
-static void files_have_the_paths_and_modes_of_debian(void **unused)
+static void files_have_the_paths_and_modes_of_debian(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes aof-use-rdb-preamble=no");
     play("SAVE; BGREWRITEAOF; wait 20; $ cp -p dump.rdb /tmp/backup");
     assert_attributes("/var/lib/redis", DATA_FOLDER, 0750);
@@ -51,9 +50,8 @@ static void files_have_the_paths_and_modes_of_debian(void **unused)
     assert_attributes(DATA "temp-rewriteaof-*", DATA_RDB, 0660);
 }
 
-static void other_programs_have_their_own_files(void **unused)
+static void other_programs_have_their_own_files(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("add store second on a; tell second SAVE; wait 10; kill second");
     assert_output("$ ls /var/lib/redis-second", "dump.rdb");
@@ -65,9 +63,8 @@ static void other_programs_have_their_own_files(void **unused)
     assert_false(is_busy("/var/lib/temp.log"));
 }
 
-static void a_path_that_redis_opens_accepts_only_its_format(void **unused)
+static void a_path_that_redis_opens_accepts_only_its_format(void **)
 {
-    (void)unused;
     enum { ANY = 0xff };
     static const struct {
         const char *path;
@@ -93,9 +90,8 @@ static void a_path_that_redis_opens_accepts_only_its_format(void **unused)
                              rows[i].formats >> format & 1);
 }
 
-static void a_directory_needs_a_searchable_parent(void **unused)
+static void a_directory_needs_a_searchable_parent(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("$ chmod 100 .");
     assert_true(store_may_use_directory(cache.world, cache.id, AOF_DIRECTORY, FILE_WRITE));
@@ -103,9 +99,8 @@ static void a_directory_needs_a_searchable_parent(void **unused)
     assert_false(store_may_use_directory(cache.world, cache.id, AOF_DIRECTORY, 0));
 }
 
-static void a_temporary_file_is_busy_while_it_has_a_writer(void **unused)
+static void a_temporary_file_is_busy_while_it_has_a_writer(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=3000000");
     play("SET a 1; SAVE");
     assert_true(is_busy("*/temp-*"));
@@ -122,9 +117,8 @@ static void a_temporary_file_is_busy_while_it_has_a_writer(void **unused)
     assert_true(is_busy("*/temp-*"));
 }
 
-static void all_files_are_busy_during_a_load_or_a_manifest_change(void **unused)
+static void all_files_are_busy_during_a_load_or_a_manifest_change(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("$ cp " AOF BASE_1 " backup; set a fsync=10ms; BGREWRITEAOF");
     assert_true(is_busy(AOF MANIFEST));
@@ -137,9 +131,8 @@ static void all_files_are_busy_during_a_load_or_a_manifest_change(void **unused)
     assert_true(is_busy(AOF MANIFEST));
 }
 
-static void an_open_aof_may_not_take_another_name_that_redis_uses(void **unused)
+static void an_open_aof_may_not_take_another_name_that_redis_uses(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("add store second on a; kill second");
     const uint32_t file = find_file(INCR_1);
@@ -151,9 +144,8 @@ static void an_open_aof_may_not_take_another_name_that_redis_uses(void **unused)
     assert_true(data_file_may_move(cache.world, find_file(BASE_1), DATA "dump.rdb"));
 }
 
-static void redis_keeps_writing_to_a_moved_aof(void **unused)
+static void redis_keeps_writing_to_a_moved_aof(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; $ mv " AOF INCR_1 " /tmp/x; SET b 1");
     assert_files("1.base.rdb:89 manifest:88");
@@ -165,9 +157,8 @@ static void redis_keeps_writing_to_a_moved_aof(void **unused)
     assert_values("cache.keys:2");
 }
 
-static void a_removed_aof_keeps_its_space_until_it_is_closed(void **unused)
+static void a_removed_aof_keeps_its_space_until_it_is_closed(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {{"kill cache", "a.disk_used:0"},
                                           {"CONFIG SET appendonly no", "a.disk_used:0"},
                                           {"BGREWRITEAOF; wait 200", "a.disk_used:187"}};
@@ -181,9 +172,8 @@ static void a_removed_aof_keeps_its_space_until_it_is_closed(void **unused)
     }
 }
 
-static void redis_appends_to_an_aof_that_was_overwritten(void **unused)
+static void redis_appends_to_an_aof_that_was_overwritten(void **)
 {
-    (void)unused;
     for (unsigned is_buffered = 0; is_buffered < 2; is_buffered++) {
         open_redis("appendonly=yes");
         play("set a fsync=50ms; SET a 1; $ cp " AOF INCR_1 " /tmp/x; SET b 1");
@@ -196,9 +186,8 @@ static void redis_appends_to_an_aof_that_was_overwritten(void **unused)
     }
 }
 
-static void a_busy_server_cannot_fork(void **unused)
+static void a_busy_server_cannot_fork(void **)
 {
-    (void)unused;
     static const char *const steps[] = {"BGSAVE", "BGREWRITEAOF", "SAVE", "SHUTDOWN",
                                         "pause cache"};
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
@@ -209,9 +198,8 @@ static void a_busy_server_cannot_fork(void **unused)
     }
 }
 
-static void the_best_snapshot_is_the_largest_intact_one(void **unused)
+static void the_best_snapshot_is_the_largest_intact_one(void **)
 {
-    (void)unused;
     static const char *const faults[] = {"flip-file cache rdb 50", "truncate-file cache rdb 103",
                                          "remove-file cache rdb"};
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
@@ -227,9 +215,8 @@ static void the_best_snapshot_is_the_largest_intact_one(void **unused)
     }
 }
 
-static void a_fault_names_the_snapshot_that_a_start_would_load(void **unused)
+static void a_fault_names_the_snapshot_that_a_start_would_load(void **)
 {
-    (void)unused;
     open_redis("");
     assert_int_equal(store_file(cache.world, cache.id, "rdb"), 0);
     open_redis("appendonly=yes");

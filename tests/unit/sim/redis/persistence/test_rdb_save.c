@@ -11,9 +11,8 @@
 #define BROKEN_PIPE "Child failed reporting info to parent, exiting. Broken pipe"
 
 /* redis-server accepted and rejected the same rules. */
-static void save_rules_are_pairs_of_numbers(void **unused)
+static void save_rules_are_pairs_of_numbers(void **)
 {
-    (void)unused;
     static const char *const valid[] = {"", "1 0", "90 19 3 4", "4294967296 1"};
     static const char *const invalid[] = {"0 1",  "1",   "1 1x",   "1 1 x",          "1 1 5x",
                                           "1 -1", "1 :", "1 1: 1", "1 1 99999999999"};
@@ -23,9 +22,8 @@ static void save_rules_are_pairs_of_numbers(void **unused)
         assert_false(save_rules_valid(invalid[i]));
 }
 
-static void a_rule_needs_its_changes_and_more_than_its_seconds(void **unused)
+static void a_rule_needs_its_changes_and_more_than_its_seconds(void **)
 {
-    (void)unused;
     open_redis("save=\"90 1 2 2\"");
     play("SET a 1; until 4000");
     assert_log("");
@@ -37,9 +35,8 @@ static void a_rule_needs_its_changes_and_more_than_its_seconds(void **unused)
     assert_values("total_forks:2");
 }
 
-static void bgsave_saves_the_keys_at_the_fork(void **unused)
+static void bgsave_saves_the_keys_at_the_fork(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=1000000");
     play("MSET a 1 b 1; until 1010; BGSAVE; SET c 1; until 3005");
     assert_files("temp-?002.rdb:*");
@@ -63,9 +60,8 @@ static void bgsave_saves_the_keys_at_the_fork(void **unused)
 }
 
 /* A fork takes 0.4 ms, and 22 ms for each GB of an empty server's 12.1 MB. */
-static void the_fork_blocks_clients(void **unused)
+static void the_fork_blocks_clients(void **)
 {
-    (void)unused;
     open_redis("latency-monitor-threshold=1");
     play("set a cpu-speed=1%%; until 10; BGSAVE");
     write_orders("cache", 1, "");
@@ -77,9 +73,8 @@ static void the_fork_blocks_clients(void **unused)
 }
 
 /* See updateDictResizePolicy. A table of 4 slots normally grows at the fifth key. */
-static void the_hash_table_does_not_grow_while_a_child_exists(void **unused)
+static void the_hash_table_does_not_grow_while_a_child_exists(void **)
 {
-    (void)unused;
     static const char *const endings[] = {"wait 200", "FLUSHALL", "kill cache; start cache",
                                           "power-cut a; power-on a"};
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
@@ -94,9 +89,8 @@ static void the_hash_table_does_not_grow_while_a_child_exists(void **unused)
 
 /* The fitted costs are 800 ns a key and 2.5 ns a byte. Compression adds 0.6 ns for each byte that
  * it reads and 3.2 ns for each that it writes. */
-static void saving_takes_cpu_time_for_keys_bytes_and_compression(void **unused)
+static void saving_takes_cpu_time_for_keys_bytes_and_compression(void **)
 {
-    (void)unused;
     static const struct {
         const char *steps;
         uint64_t cpu_us;
@@ -118,9 +112,8 @@ static void saving_takes_cpu_time_for_keys_bytes_and_compression(void **unused)
 }
 
 /* rdbSaveAuxFieldStrInt stores used-mem in 5 bytes if it fits 32 bits, and else as 10 digits. */
-static void the_header_grows_above_two_gibibytes(void **unused)
+static void the_header_grows_above_two_gibibytes(void **)
 {
-    (void)unused;
     open_redis("dataset=3GB");
     const struct keyspace *keys = &store_at(cache.world, cache.id)->keys;
     assert_int_equal(rdb_file_bytes(cache.world, cache.id),
@@ -128,9 +121,8 @@ static void the_header_grows_above_two_gibibytes(void **unused)
 }
 
 /* See REDIS_AUTOSYNC_BYTES. The child writes 10 MB in about a second. */
-static void the_child_fsyncs_every_four_mebibytes(void **unused)
+static void the_child_fsyncs_every_four_mebibytes(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=100000");
     play("DEBUG POPULATE 10 key 1000000; BGSAVE; until 400");
     assert_values("a.disk_written:0");
@@ -142,9 +134,8 @@ static void the_child_fsyncs_every_four_mebibytes(void **unused)
     assert_files("dump.rdb:10000214");
 }
 
-static void save_blocks_clients_until_the_file_is_on_disk(void **unused)
+static void save_blocks_clients_until_the_file_is_on_disk(void **)
 {
-    (void)unused;
     open_redis("");
     play("set a fsync=50ms; until 1010; SET a 1; SAVE");
     write_orders("cache", 1, "");
@@ -159,9 +150,8 @@ static void save_blocks_clients_until_the_file_is_on_disk(void **unused)
     assert_int_equal(cache.last_traces[TRACE_SNAPSHOTTED].a, 1);
 }
 
-static void a_second_save_follows_the_first(void **unused)
+static void a_second_save_follows_the_first(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SAVE; SET b 1; SAVE; wait 50");
     assert_log("DB saved on disk\nDB saved on disk");
@@ -169,26 +159,23 @@ static void a_second_save_follows_the_first(void **unused)
     assert_files("dump.rdb:104");
 }
 
-static void bgsave_right_after_save_counts_each_change_once(void **unused)
+static void bgsave_right_after_save_counts_each_change_once(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SAVE; SET b 1; BGSAVE; SET c 1; wait 200");
     assert_values("rdb_changes_since_last_save:1");
 }
 
-static void shutdown_waits_for_the_last_save(void **unused)
+static void shutdown_waits_for_the_last_save(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SHUTDOWN SAVE; SET b 1; SAVE; wait 50");
     assert_values("cache.up:0");
     assert_files("dump.rdb:104");
 }
 
-static void a_failed_save_keeps_the_previous_snapshot(void **unused)
+static void a_failed_save_keeps_the_previous_snapshot(void **)
 {
-    (void)unused;
     static const char *const rows[][3] = {
         {"fill-disk a", "wait 0",
          "Write error saving DB on disk(rdbSaveRio): No space left on device"},
@@ -217,9 +204,8 @@ static void a_failed_save_keeps_the_previous_snapshot(void **unused)
     }
 }
 
-static void a_failed_fork_is_retried_after_more_than_five_seconds(void **unused)
+static void a_failed_fork_is_retried_after_more_than_five_seconds(void **)
 {
-    (void)unused;
     open_redis("save=\"1 1\"");
     play("set a ram=32MiB overcommit_memory=2; SET a 1; until 8000");
     assert_log("1 changes in 1 seconds. Saving...\nCan't save in background: fork: Cannot allocate "
@@ -230,9 +216,8 @@ static void a_failed_fork_is_retried_after_more_than_five_seconds(void **unused)
     assert_values("rdb_last_bgsave_status:ok");
 }
 
-static void save_clears_the_error_of_a_killed_child(void **unused)
+static void save_clears_the_error_of_a_killed_child(void **)
 {
-    (void)unused;
     open_redis("");
     fork_and_run_out_of_memory("BGSAVE");
     play("wait 200");
@@ -243,9 +228,8 @@ static void save_clears_the_error_of_a_killed_child(void **unused)
     assert_values("rdb_last_bgsave_status:ok");
 }
 
-static void flushall_kills_the_child_but_keeps_a_finished_snapshot(void **unused)
+static void flushall_kills_the_child_but_keeps_a_finished_snapshot(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {{"set cache rdb-key-save-delay=100000", ""},
                                           {"fill-disk a", ""},
                                           {"wait 0", "dump.rdb:99"}};
@@ -264,9 +248,8 @@ static void open_with_slow_child(void)
     play("wait 10; BGSAVE");
 }
 
-static void an_orphan_exits_at_its_next_report_and_leaves_its_file(void **unused)
+static void an_orphan_exits_at_its_next_report_and_leaves_its_file(void **)
 {
-    (void)unused;
     open_with_slow_child();
     play("until 1500; kill cache; until 1990");
     assert_values("a.ram_used:[1-9]*");
@@ -277,9 +260,8 @@ static void an_orphan_exits_at_its_next_report_and_leaves_its_file(void **unused
     assert_trace_count(TRACE_CHILD_ENDED, 1);
 }
 
-static void an_orphan_that_finishes_first_replaces_the_snapshot(void **unused)
+static void an_orphan_that_finishes_first_replaces_the_snapshot(void **)
 {
-    (void)unused;
     open_redis("rdb-key-save-delay=500000");
     play("SET a 1; BGSAVE; wait 100");
     restart_redis();
@@ -291,9 +273,8 @@ static void an_orphan_that_finishes_first_replaces_the_snapshot(void **unused)
     assert_trace_count(TRACE_CHILD_ENDED, 0);
 }
 
-static void an_orphan_can_be_killed_for_memory(void **unused)
+static void an_orphan_can_be_killed_for_memory(void **)
 {
-    (void)unused;
     open_with_slow_child();
     restart_redis();
     play("SET a 1; set cache rdb-key-save-delay=100000; BGSAVE; set a ram=30MiB; wait 300");
@@ -302,18 +283,16 @@ static void an_orphan_can_be_killed_for_memory(void **unused)
     assert_files("dump.rdb:99 temp-?002.rdb:*");
 }
 
-static void two_orphans_both_free_their_memory(void **unused)
+static void two_orphans_both_free_their_memory(void **)
 {
-    (void)unused;
     open_with_slow_child();
     restart_redis();
     play("BGSAVE; kill cache; wait 1100");
     assert_values("a.ram_used:0");
 }
 
-static void a_power_cut_ends_the_child_and_the_orphan(void **unused)
+static void a_power_cut_ends_the_child_and_the_orphan(void **)
 {
-    (void)unused;
     open_with_slow_child();
     restart_redis();
     play("BGSAVE; power-cut a; power-on a; wait 10; kill cache; wait 2000");
@@ -329,26 +308,23 @@ static void open_with_syncing_replica(const char *parameters)
     take_log();
 }
 
-static void a_diskless_sync_is_not_a_snapshot(void **unused)
+static void a_diskless_sync_is_not_a_snapshot(void **)
 {
-    (void)unused;
     open_with_syncing_replica("");
     play("until 4000");
     assert_values("copy.keys:1 rdb_saves:0 rdb_changes_since_last_save:1 rdb_bgsave_in_progress:0");
     assert_files("");
 }
 
-static void a_diskless_child_ends_with_its_parent(void **unused)
+static void a_diskless_child_ends_with_its_parent(void **)
 {
-    (void)unused;
     open_with_syncing_replica("");
     play("kill cache");
     assert_no_child_memory();
 }
 
-static void only_a_diskless_child_ends_with_its_last_replica(void **unused)
+static void only_a_diskless_child_ends_with_its_last_replica(void **)
 {
-    (void)unused;
     open_with_syncing_replica("");
     play("kill copy; wait 200");
     assert_log("*Diskless rdb transfer, last replica dropped, killing fork child.*");
@@ -358,17 +334,15 @@ static void only_a_diskless_child_ends_with_its_last_replica(void **unused)
     assert_files("dump.rdb:*");
 }
 
-static void killing_the_child_drops_its_replicas(void **unused)
+static void killing_the_child_drops_its_replicas(void **)
 {
-    (void)unused;
     open_with_syncing_replica("repl-diskless-sync=no");
     play("FLUSHALL; wait 100");
     assert_log("*SYNC failed. BGSAVE child returned an error*");
 }
 
-static void a_diskless_child_waits_for_a_paused_replica(void **unused)
+static void a_diskless_child_waits_for_a_paused_replica(void **)
 {
-    (void)unused;
     open_redis("dataset=8MB repl-diskless-sync-delay=1");
     play("set a tcp_wmem=64KiB; set b tcp_rmem=64KiB");
     play("add store copy on b save= replicaof=cache; wait 100; pause copy; until 4000");
@@ -379,9 +353,8 @@ static void a_diskless_child_waits_for_a_paused_replica(void **unused)
 }
 
 /* See rdbPopulateSaveInfo. */
-static void a_snapshot_allows_a_partial_resync_after_a_restart(void **unused)
+static void a_snapshot_allows_a_partial_resync_after_a_restart(void **)
 {
-    (void)unused;
     static const char *const restarts[] = {
         "tell copy SAVE; wait 10; kill copy; start copy", "SAVE; wait 10; kill cache; start cache",
         ("pause cache; tell copy CLIENT KILL TYPE master; tell copy SAVE; wait 10; kill copy; "
@@ -394,17 +367,15 @@ static void a_snapshot_allows_a_partial_resync_after_a_restart(void **unused)
     }
 }
 
-static void a_child_that_has_ended_does_not_become_an_orphan(void **unused)
+static void a_child_that_has_ended_does_not_become_an_orphan(void **)
 {
-    (void)unused;
     open_redis("");
     play("until 10; BGSAVE; wait 20; kill cache; wait 100");
     assert_log(STARTED "DB saved on disk");
 }
 
-static void a_killed_child_writes_nothing_more(void **unused)
+static void a_killed_child_writes_nothing_more(void **)
 {
-    (void)unused;
     open_redis("");
     fork_and_run_out_of_memory("BGSAVE");
     const int64_t written = plain_metric(cache.world, "cache.bytes_written");
@@ -412,34 +383,30 @@ static void a_killed_child_writes_nothing_more(void **unused)
     same(cache.world, "cache.bytes_written", written);
 }
 
-static void a_failed_incremental_fsync_is_a_write_error(void **unused)
+static void a_failed_incremental_fsync_is_a_write_error(void **)
 {
-    (void)unused;
     open_redis("");
     play("set a fsync=200ms; DEBUG POPULATE 10 key 1000000; BGSAVE; wait 100; fail-disk a; wait "
          "400");
     assert_log(STARTED "Write error saving DB on disk(rdbSaveRio): Input/output error\n*");
 }
 
-static void a_child_keeps_its_open_file_when_permissions_change(void **unused)
+static void a_child_keeps_its_open_file_when_permissions_change(void **)
 {
-    (void)unused;
     open_with_slow_child();
     play("wait 100; $ chmod 500 .; wait 500");
     assert_values("rdb_bgsave_in_progress:1");
 }
 
-static void shutdown_is_canceled_if_the_last_save_fails(void **unused)
+static void shutdown_is_canceled_if_the_last_save_fails(void **)
 {
-    (void)unused;
     open_redis("");
     play("SHUTDOWN SAVE; SAVE; fill-disk a; wait 50");
     assert_log("*Error trying to save the DB, can't exit.*");
 }
 
-static void a_diskless_child_waits_for_its_slowest_replica(void **unused)
+static void a_diskless_child_waits_for_its_slowest_replica(void **)
 {
-    (void)unused;
     open_redis("dataset=16MB repl-diskless-sync-delay=1");
     play("set a tcp_wmem=64KiB; set b tcp_rmem=64KiB; add store fast on web save= replicaof=cache");
     play("add store copy on b save= replicaof=cache; wait 100; pause copy; until 4000");
@@ -449,9 +416,8 @@ static void a_diskless_child_waits_for_its_slowest_replica(void **unused)
 }
 
 /* Only saveCommand and rdbSaveBackground increment stat_rdb_saves, before they write. */
-static void info_counts_attempts_and_the_metric_counts_snapshots(void **unused)
+static void info_counts_attempts_and_the_metric_counts_snapshots(void **)
 {
-    (void)unused;
     open_redis("save=\"3600 1\"");
     play("FLUSHALL; wait 10");
     assert_values("rdb_saves:0 cache.rdb_saves:1");

@@ -35,17 +35,15 @@ static void assert_refused(const char *reason)
     assert_trace_count(TRACE_REFUSED_START, 1);
 }
 
-static void a_start_without_files_is_ready_at_once(void **unused)
+static void a_start_without_files_is_ready_at_once(void **)
 {
-    (void)unused;
     open_redis("");
     play("kill cache; start cache");
     assert_log(STARTED READY);
 }
 
-static void the_first_start_with_an_aof_ignores_the_snapshot(void **unused)
+static void the_first_start_with_an_aof_ignores_the_snapshot(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SAVE");
     start_after("set cache appendonly=yes; set a fsync=50ms");
@@ -58,9 +56,8 @@ static void the_first_start_with_an_aof_ignores_the_snapshot(void **unused)
     assert_files("1.base.rdb:89 1.incr.aof:0 dump.rdb:99 manifest:88");
 }
 
-static void an_empty_base_without_a_preamble_loads(void **unused)
+static void an_empty_base_without_a_preamble_loads(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes aof-use-rdb-preamble=no");
     assert_files("1.base.aof:0 1.incr.aof:0 manifest:88");
     play("SET a 1");
@@ -71,9 +68,8 @@ static void an_empty_base_without_a_preamble_loads(void **unused)
     assert_output("--raw KEYS *", "b");
 }
 
-static void a_start_needs_space_for_the_base_and_the_manifest(void **unused)
+static void a_start_needs_space_for_the_base_and_the_manifest(void **)
 {
-    (void)unused;
     for (unsigned bytes = 88; bytes <= 89 + 87; bytes += 88) {
         open_redis("");
         leave_disk_space(bytes);
@@ -83,9 +79,8 @@ static void a_start_needs_space_for_the_base_and_the_manifest(void **unused)
     }
 }
 
-static void an_unusable_snapshot_prevents_the_start(void **unused)
+static void an_unusable_snapshot_prevents_the_start(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"flip-file cache rdb 0", "Fatal error loading the DB: Invalid argument. Exiting."},
         {"flip-file cache rdb 0; truncate-file cache rdb 50", "*Invalid argument. Exiting."},
@@ -101,9 +96,8 @@ static void an_unusable_snapshot_prevents_the_start(void **unused)
     }
 }
 
-static void damage_that_redis_does_not_check_is_ignored(void **unused)
+static void damage_that_redis_does_not_check_is_ignored(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SAVE");
     start_after("zero-file cache rdb 99 10");
@@ -112,9 +106,8 @@ static void damage_that_redis_does_not_check_is_ignored(void **unused)
     assert_values("cache.up:1 cache.keys:1");
 }
 
-static void an_unusable_aof_prevents_the_start(void **unused)
+static void an_unusable_aof_prevents_the_start(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"truncate-file cache manifest 0", "Found an empty AOF manifest"},
         {"truncate-file cache manifest 87", "Invalid AOF manifest file format"},
@@ -143,9 +136,8 @@ static void an_unusable_aof_prevents_the_start(void **unused)
     }
 }
 
-static void only_the_last_file_must_be_writable(void **unused)
+static void only_the_last_file_must_be_writable(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; BGREWRITEAOF; wait 10; SET b 1");
     start_after("$ chmod 500 appendonlydir appendonlydir/" INCR_1);
@@ -153,9 +145,8 @@ static void only_the_last_file_must_be_writable(void **unused)
 }
 
 /* The results are those of redis-server, which checks neither a value nor the CRLF after it. */
-static void a_flipped_byte_matters_only_outside_a_value(void **unused)
+static void a_flipped_byte_matters_only_outside_a_value(void **)
 {
-    (void)unused;
     static const struct {
         unsigned offset;
         bool loads;
@@ -169,9 +160,8 @@ static void a_flipped_byte_matters_only_outside_a_value(void **unused)
     }
 }
 
-static void zeros_that_reach_the_next_command_prevent_the_start(void **unused)
+static void zeros_that_reach_the_next_command_prevent_the_start(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 0123456789; SET b 1");
     start_after("zero-file cache aof 48 12");
@@ -194,9 +184,8 @@ static void write_mixed_commands(void)
     play("MSET e 1 f 1");
 }
 
-static void a_torn_tail_is_cut_after_the_last_command_or_transaction(void **unused)
+static void a_torn_tail_is_cut_after_the_last_command_or_transaction(void **)
 {
-    (void)unused;
     static const struct {
         unsigned length, kept, keys;
     } rows[] = {{22, 0, 0},    {23, 23, 0},   {49, 23, 0},   {50, 50, 1},
@@ -218,9 +207,8 @@ static void a_torn_tail_is_cut_after_the_last_command_or_transaction(void **unus
 }
 
 /* redis-server logged these lines, and had a and c after its second start. */
-static void a_torn_earlier_file_prevents_only_the_first_start(void **unused)
+static void a_torn_earlier_file_prevents_only_the_first_start(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; SET b 1; BGREWRITEAOF; wait 10; SET c 1; kill cache");
     file_truncate(cache.world, find_file(INCR_1), 60);
@@ -231,9 +219,8 @@ static void a_torn_earlier_file_prevents_only_the_first_start(void **unused)
     assert_output("--raw MGET a b c", "1\n\n1");
 }
 
-static void a_write_as_the_rewrite_begins_is_replayed_once(void **unused)
+static void a_write_as_the_rewrite_begins_is_replayed_once(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     for (unsigned i = 0; i < 2; i++) {
         play("DEL list; RPUSH list a; BGREWRITEAOF; RPUSH list b; wait 200");
@@ -244,18 +231,16 @@ static void a_write_as_the_rewrite_begins_is_replayed_once(void **unused)
     }
 }
 
-static void an_unfinished_manifest_is_never_used(void **unused)
+static void an_unfinished_manifest_is_never_used(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; BGREWRITEAOF; kill cache; set cache appendonly=no; start cache; BGREWRITEAOF");
     assert_files("* manifest:88 *");
 }
 
 /* aofOpenIfNeededOnServerStart opens the old file with O_APPEND, so the next start replays it. */
-static void a_file_that_lost_its_manifest_is_appended_to(void **unused)
+static void a_file_that_lost_its_manifest_is_appended_to(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("SET a 1; SET b 1");
     start_after("remove-file cache manifest; truncate-file cache aof 50");
@@ -265,9 +250,8 @@ static void a_file_that_lost_its_manifest_is_appended_to(void **unused)
     assert_output("--raw MGET a b c", "1\n\n1");
 }
 
-static void a_single_aof_becomes_the_base(void **unused)
+static void a_single_aof_becomes_the_base(void **)
 {
-    (void)unused;
     open_redis("");
     play("SET a 1; SAVE");
     start_after("$ mv dump.rdb appendonly.aof");
@@ -280,9 +264,8 @@ static void a_single_aof_becomes_the_base(void **unused)
     assert_files("2.base.rdb:99 2.incr.aof:0 manifest:88");
 }
 
-static void a_single_aof_stays_if_it_cannot_be_migrated(void **unused)
+static void a_single_aof_stays_if_it_cannot_be_migrated(void **)
 {
-    (void)unused;
     static const char *const faults[] = {"fill-disk a", "$ chmod 500 ."};
     for (size_t i = 0; i < 2; i++) {
         open_redis("");
@@ -296,9 +279,8 @@ static void a_single_aof_stays_if_it_cannot_be_migrated(void **unused)
 /* The fitted costs are 550 ns a key, 950 ns a command and 1.7 ns a byte of a snapshot. A command's
  * bytes cost 0.45 ns, and the memory that it adds 0.75 ns a byte. Decompression adds 1.6 ns for
  * each compressed byte. */
-static void loading_takes_cpu_time_for_keys_commands_and_bytes(void **unused)
+static void loading_takes_cpu_time_for_keys_commands_and_bytes(void **)
 {
-    (void)unused;
     static const struct {
         const char *parameters, *steps;
         int64_t time_ns;
@@ -319,9 +301,8 @@ static void loading_takes_cpu_time_for_keys_commands_and_bytes(void **unused)
     assert_int_equal(load_compute_cpu_ns(cache.world, cache.id, large), 10 * 725 + 1125);
 }
 
-static void loading_reports_the_bytes_of_cached_and_uncached_files(void **unused)
+static void loading_reports_the_bytes_of_cached_and_uncached_files(void **)
 {
-    (void)unused;
     static const char *const restarts[] = {"kill cache; start cache", "power-cut a; power-on a"};
     for (size_t i = 0; i < 2; i++) {
         open_redis("appendonly=yes");
@@ -333,9 +314,8 @@ static void loading_reports_the_bytes_of_cached_and_uncached_files(void **unused
     }
 }
 
-static void only_a_start_after_a_power_cut_reads_the_disk(void **unused)
+static void only_a_start_after_a_power_cut_reads_the_disk(void **)
 {
-    (void)unused;
     open_redis("");
     play("DEBUG POPULATE 1 key 1500000; SAVE; wait 100; set a disk-bandwidth=1MB");
     restart_redis();
@@ -346,9 +326,8 @@ static void only_a_start_after_a_power_cut_reads_the_disk(void **unused)
     assert_refused("*");
 }
 
-static void a_dataset_beyond_the_memory_never_becomes_ready(void **unused)
+static void a_dataset_beyond_the_memory_never_becomes_ready(void **)
 {
-    (void)unused;
     open_redis("dataset=20MB save=\"900 1\"");
     start_after("set a ram=16MiB");
     play("wait 200");
@@ -356,9 +335,8 @@ static void a_dataset_beyond_the_memory_never_becomes_ready(void **unused)
     assert_trace_count(TRACE_READY, 0);
 }
 
-static void damage_in_the_framing_of_other_commands_prevents_the_start(void **unused)
+static void damage_in_the_framing_of_other_commands_prevents_the_start(void **)
 {
-    (void)unused;
     /* Each offset is the dollar sign of the command's last argument. */
     static const struct {
         const char *command;
@@ -372,18 +350,16 @@ static void damage_in_the_framing_of_other_commands_prevents_the_start(void **un
     }
 }
 
-static void an_rdb_base_counts_as_loaded_keys(void **unused)
+static void an_rdb_base_counts_as_loaded_keys(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("MSET a 1 b 1 c 1 d 1 e 1; BGREWRITEAOF; wait 200; SET f 1");
     restart_redis();
     assert_values("rdb_last_load_keys_loaded:5 cache.keys:6");
 }
 
-static void a_new_empty_base_protects_later_writes(void **unused)
+static void a_new_empty_base_protects_later_writes(void **)
 {
-    (void)unused;
     open_redis("aof-use-rdb-preamble=no");
     start_after("set cache appendonly=yes");
     assert_log("*Creating AOF base file appendonly.aof.1.base.aof on server start*");
@@ -391,18 +367,16 @@ static void a_new_empty_base_protects_later_writes(void **unused)
     assert_values("cache.at_risk_kill:0");
 }
 
-static void sequence_numbers_restart_without_a_manifest(void **unused)
+static void sequence_numbers_restart_without_a_manifest(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     start_after("$ rm -r appendonlydir; set cache appendonly=no");
     play("BGREWRITEAOF; wait 200");
     assert_files("1.base.rdb:89 manifest:44");
 }
 
-static void a_migrated_aof_replaces_the_previous_one(void **unused)
+static void a_migrated_aof_replaces_the_previous_one(void **)
 {
-    (void)unused;
     open_redis("");
     play("SAVE");
     start_after("$ mv dump.rdb appendonly.aof; set cache appendonly=yes");
@@ -411,9 +385,8 @@ static void a_migrated_aof_replaces_the_previous_one(void **unused)
     assert_files("1.incr.aof:0 appendonly.aof:99 manifest:77");
 }
 
-static void a_promoted_replica_loads_the_writes_of_both_masters(void **unused)
+static void a_promoted_replica_loads_the_writes_of_both_masters(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     play("add store lead on b repl-diskless-sync-delay=0; set cache replicaof=lead; wait 2500");
     play("tell lead SET a 1; wait 10; set cache replicaof=; SET b 1");
@@ -421,9 +394,8 @@ static void a_promoted_replica_loads_the_writes_of_both_masters(void **unused)
     assert_values("cache.keys:2");
 }
 
-static void restarts_and_moved_files_leak_no_memory(void **unused)
+static void restarts_and_moved_files_leak_no_memory(void **)
 {
-    (void)unused;
     uint64_t previous_bytes = 0;
     open_redis("appendonly=yes");
     play("SET a 1");
@@ -437,9 +409,8 @@ static void restarts_and_moved_files_leak_no_memory(void **unused)
 }
 
 /* rdbLoadRio sizes the hash table for the snapshot's keys. */
-static void a_loaded_hash_table_forgets_deleted_keys(void **unused)
+static void a_loaded_hash_table_forgets_deleted_keys(void **)
 {
-    (void)unused;
     open_redis("");
     play("MSET a 1 b 1 c 1 d 1 e 1; DEL a b c; SAVE; wait 10");
     restart_redis();
@@ -447,9 +418,8 @@ static void a_loaded_hash_table_forgets_deleted_keys(void **unused)
 }
 
 /* loadSingleAppendOnlyFile returns AOF_EMPTY, which is no error. */
-static void an_emptied_base_is_skipped(void **unused)
+static void an_emptied_base_is_skipped(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 2, "");
     play("BGREWRITEAOF; wait 200");

@@ -53,9 +53,8 @@ static void open_with_writes_at_each_stage(void)
     write_orders("cache", 1, "");
 }
 
-static void each_fault_loses_the_writes_of_its_stage(void **unused)
+static void each_fault_loses_the_writes_of_its_stage(void **)
 {
-    (void)unused;
     open_with_writes_at_each_stage();
     assert_values("cache.at_risk_kill:1 cache.at_risk_power:4 cache.at_risk_cut:4 "
                   "cache.at_risk_disk:6 cache.at_risk:4");
@@ -73,9 +72,8 @@ static void each_fault_loses_the_writes_of_its_stage(void **unused)
     assert_values("c1.lost:2 c2.lost:3");
 }
 
-static void the_risk_follows_the_next_scheduled_fault(void **unused)
+static void the_risk_follows_the_next_scheduled_fault(void **)
 {
-    (void)unused;
     open_with_writes_at_each_stage();
     schedule_fault(90, "destroy a");
     assert_values("cache.at_risk:6");
@@ -83,9 +81,8 @@ static void the_risk_follows_the_next_scheduled_fault(void **unused)
     assert_values("cache.at_risk:1");
 }
 
-static void a_snapshot_protects_only_if_it_is_complete(void **unused)
+static void a_snapshot_protects_only_if_it_is_complete(void **)
 {
-    (void)unused;
     static const char *const settings[][2] = {{"", "SAVE"}, {"appendonly=yes", "BGREWRITEAOF"}};
     for (size_t i = 0; i < 2; i++) {
         open_redis(settings[i][0]);
@@ -98,9 +95,8 @@ static void a_snapshot_protects_only_if_it_is_complete(void **unused)
     }
 }
 
-static void missing_parts_of_an_aof_lose_their_writes(void **unused)
+static void missing_parts_of_an_aof_lose_their_writes(void **)
 {
-    (void)unused;
     static const char *const rows[][2] = {
         {"truncate-file cache aof 282", "...x"},
         {"remove-file cache aof", "..xx"},
@@ -122,9 +118,8 @@ static void missing_parts_of_an_aof_lose_their_writes(void **unused)
     }
 }
 
-static void both_incremental_files_count_during_a_rewrite(void **unused)
+static void both_incremental_files_count_during_a_rewrite(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 2, "");
     play("BGREWRITEAOF; wait 10");
@@ -132,9 +127,8 @@ static void both_incremental_files_count_during_a_rewrite(void **unused)
     assert_values("aof_rewrite_in_progress:1 cache.at_risk_kill:0 cache.at_risk_power:3");
 }
 
-static void an_aof_that_is_not_in_the_config_file_protects_nothing(void **unused)
+static void an_aof_that_is_not_in_the_config_file_protects_nothing(void **)
 {
-    (void)unused;
     open_redis("");
     play("CONFIG SET appendonly yes; wait 200");
     write_orders("cache", 2, "");
@@ -147,9 +141,8 @@ static void an_aof_that_is_not_in_the_config_file_protects_nothing(void **unused
     assert_fates("uuk");
 }
 
-static void a_start_keeps_the_snapshot_that_it_opened(void **unused)
+static void a_start_keeps_the_snapshot_that_it_opened(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 2, "value=1MB");
     play("wait 100; SAVE; wait 100; DEL k:1 k:2");
@@ -159,9 +152,8 @@ static void a_start_keeps_the_snapshot_that_it_opened(void **unused)
     assert_files("dump.rdb:201");
 }
 
-static void an_older_backup_loses_the_later_writes(void **unused)
+static void an_older_backup_loses_the_later_writes(void **)
 {
-    (void)unused;
     static const char *const restores[] = {"$ cp /tmp/x dump.rdb",
                                            "remove-file cache rdb; $ mv /tmp/x dump.rdb"};
     for (size_t i = 0; i < 2; i++) {
@@ -174,9 +166,8 @@ static void an_older_backup_loses_the_later_writes(void **unused)
     }
 }
 
-static void a_backup_restores_the_writes_of_a_removed_server(void **unused)
+static void a_backup_restores_the_writes_of_a_removed_server(void **)
 {
-    (void)unused;
     for (unsigned has_replica = 0; has_replica < 2; has_replica++) {
         open_redis("");
         play("add store old on b repl-diskless-sync-delay=0");
@@ -194,9 +185,8 @@ static void a_backup_restores_the_writes_of_a_removed_server(void **unused)
 }
 
 /* The second group of writes replaces the lost value of k:0, so losing it loses both groups. */
-static void an_overwritten_loss_is_at_risk_again(void **unused)
+static void an_overwritten_loss_is_at_risk_again(void **)
 {
-    (void)unused;
     for (unsigned saved = 1; saved <= 21; saved += 20) {
         open_redis("");
         write_orders("cache", saved, "");
@@ -217,9 +207,8 @@ static void an_overwritten_loss_is_at_risk_again(void **unused)
 }
 
 /* The snapshot has writes 1 and 2, the unused AOF has 1 to 3, and the process has 1, 2, 4 and 5. */
-static void files_of_another_history_protect_only_the_common_writes(void **unused)
+static void files_of_another_history_protect_only_the_common_writes(void **)
 {
-    (void)unused;
     static const char *const steps[] = {"SAVE", "SAVE; BGREWRITEAOF"};
     for (size_t i = 0; i < 2; i++) {
         open_redis("appendonly=yes");
@@ -233,9 +222,8 @@ static void files_of_another_history_protect_only_the_common_writes(void **unuse
     }
 }
 
-static void a_newer_snapshot_of_another_server_protects_nothing(void **unused)
+static void a_newer_snapshot_of_another_server_protects_nothing(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 2, "");
     add_replica();
@@ -253,9 +241,8 @@ static void a_newer_snapshot_of_another_server_protects_nothing(void **unused)
     assert_values("world.lost:5");
 }
 
-static void a_replica_protects_what_it_has_applied_or_saved(void **unused)
+static void a_replica_protects_what_it_has_applied_or_saved(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     write_orders("cache", 1, "");
@@ -273,9 +260,8 @@ static void a_replica_protects_what_it_has_applied_or_saved(void **unused)
     assert_values("world.lost:1");
 }
 
-static void stopped_replicas_protect_what_their_files_hold(void **unused)
+static void stopped_replicas_protect_what_their_files_hold(void **)
 {
-    (void)unused;
     open_redis("repl-diskless-sync-delay=0");
     for (unsigned i = 0; i < 10; i++)
         play("add store copy%u on b save= replicaof=cache", i);
@@ -295,9 +281,8 @@ static void stopped_replicas_protect_what_their_files_hold(void **unused)
     }
 }
 
-static void writes_in_transit_survive_unless_the_link_fails_too(void **unused)
+static void writes_in_transit_survive_unless_the_link_fails_too(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("link a b latency=100ms");
@@ -308,9 +293,8 @@ static void writes_in_transit_survive_unless_the_link_fails_too(void **unused)
     assert_values("cache.at_risk:2");
 }
 
-static void a_paused_replica_keeps_the_writes_in_its_socket(void **unused)
+static void a_paused_replica_keeps_the_writes_in_its_socket(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("pause copy");
@@ -326,9 +310,8 @@ static void a_paused_replica_keeps_the_writes_in_its_socket(void **unused)
     assert_fates("kkk");
 }
 
-static void a_slow_replica_keeps_the_writes_in_its_input_buffer(void **unused)
+static void a_slow_replica_keeps_the_writes_in_its_input_buffer(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("set b cpu-speed=1%%; add client c on web to=cache rate=1000/s count=1");
@@ -340,9 +323,8 @@ static void a_slow_replica_keeps_the_writes_in_its_input_buffer(void **unused)
     assert_fates(".");
 }
 
-static void the_snapshot_of_a_full_sync_protects_its_writes(void **unused)
+static void the_snapshot_of_a_full_sync_protects_its_writes(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 2, "");
     add_replica();
@@ -357,9 +339,8 @@ static void the_snapshot_of_a_full_sync_protects_its_writes(void **unused)
 }
 
 /* A former replica loads a copy of the incremental file, without the base that holds write 1. */
-static void a_node_with_another_history_still_protects_its_writes(void **unused)
+static void a_node_with_another_history_still_protects_its_writes(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     add_replica();
     play("tell copy REPLICAOF NO ONE; set copy replicaof=");
@@ -378,9 +359,8 @@ static void a_node_with_another_history_still_protects_its_writes(void **unused)
     assert_values("world.lost:2 c2.lost:0");
 }
 
-static void a_replica_protects_an_overwritten_loss(void **unused)
+static void a_replica_protects_an_overwritten_loss(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 20, "");
     play("SAVE; wait 10");
@@ -394,18 +374,16 @@ static void a_replica_protects_an_overwritten_loss(void **unused)
     assert_values("world.lost:2 c3.lost:0");
 }
 
-static void an_aof_that_was_turned_off_is_not_the_cause_of_a_loss(void **unused)
+static void an_aof_that_was_turned_off_is_not_the_cause_of_a_loss(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 1, "");
     play("set cache appendonly=no; kill cache");
     assert_fates("k");
 }
 
-static void an_empty_base_keeps_the_history_of_deleted_keys(void **unused)
+static void an_empty_base_keeps_the_history_of_deleted_keys(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes aof-use-rdb-preamble=no");
     write_orders("cache", 2, "");
     play("DEL k:1 k:2; BGREWRITEAOF; wait 200");
@@ -414,9 +392,8 @@ static void an_empty_base_keeps_the_history_of_deleted_keys(void **unused)
     assert_true(journal_holds(cache.world, cache.id, 1));
 }
 
-static void a_missing_incremental_file_hides_the_later_ones(void **unused)
+static void a_missing_incremental_file_hides_the_later_ones(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 2, "");
     play("BGREWRITEAOF; wait 10");
@@ -425,9 +402,8 @@ static void a_missing_incremental_file_hides_the_later_ones(void **unused)
     assert_values("cache.at_risk:5");
 }
 
-static void a_file_that_the_manifest_does_not_list_protects_nothing(void **unused)
+static void a_file_that_the_manifest_does_not_list_protects_nothing(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 2, "");
     play("$ cp -p appendonlydir/" MANIFEST " /tmp/x; BGREWRITEAOF; wait 10");
@@ -437,9 +413,8 @@ static void a_file_that_the_manifest_does_not_list_protects_nothing(void **unuse
 }
 
 /* Write 5 replaces the lost write 1, and the cut removes 4 and 5. A SET takes 130 bytes. */
-static void a_truncated_aof_protects_only_its_complete_commands(void **unused)
+static void a_truncated_aof_protects_only_its_complete_commands(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 1, "keys=1");
     play("kill cache; truncate-file cache aof 0; start cache; wait 20");
@@ -449,9 +424,8 @@ static void a_truncated_aof_protects_only_its_complete_commands(void **unused)
     assert_values("cache.at_risk:3 world.lost:3 c2.lost:1");
 }
 
-static void an_older_snapshot_of_another_history_protects_nothing(void **unused)
+static void an_older_snapshot_of_another_history_protects_nothing(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 3, "");
     play("add store other on b; tell other SET x 1; tell other SAVE; wait 10");
@@ -462,9 +436,8 @@ static void an_older_snapshot_of_another_history_protects_nothing(void **unused)
     assert_values("world.lost:4");
 }
 
-static void bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss(void **unused)
+static void bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 30, "");
     play("SAVE; wait 10");
@@ -479,9 +452,8 @@ static void bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss(vo
     assert_values("world.lost:3 c4.lost:0");
 }
 
-static void a_replica_does_not_protect_with_the_stream_of_another_master(void **unused)
+static void a_replica_does_not_protect_with_the_stream_of_another_master(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("add store next on web save= replicaof=cache repl-diskless-sync-delay=0; wait 2500");
@@ -491,9 +463,8 @@ static void a_replica_does_not_protect_with_the_stream_of_another_master(void **
     assert_values("world.lost:2");
 }
 
-static void a_stopped_replica_does_not_protect_with_a_foreign_snapshot(void **unused)
+static void a_stopped_replica_does_not_protect_with_a_foreign_snapshot(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     write_orders("cache", 2, "");
@@ -503,9 +474,8 @@ static void a_stopped_replica_does_not_protect_with_a_foreign_snapshot(void **un
 }
 
 /* The writes of the two masters alternate, so the snapshot's interval spans the lost write. */
-static void a_stopped_master_does_not_protect_the_writes_of_its_rival(void **unused)
+static void a_stopped_master_does_not_protect_the_writes_of_its_rival(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("set copy replicaof=; tell copy SET x 1");
@@ -514,9 +484,8 @@ static void a_stopped_master_does_not_protect_the_writes_of_its_rival(void **unu
     assert_values("world.lost:1");
 }
 
-static void each_client_loses_only_its_own_unsaved_writes(void **unused)
+static void each_client_loses_only_its_own_unsaved_writes(void **)
 {
-    (void)unused;
     open_redis("");
     write_orders("cache", 2, "");
     play("SAVE; wait 10");
@@ -526,9 +495,8 @@ static void each_client_loses_only_its_own_unsaved_writes(void **unused)
     assert_values("c1.lost:0 c2.lost:3 c3.lost:1");
 }
 
-static void a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins(void **unused)
+static void a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins(void **)
 {
-    (void)unused;
     open_redis("compression_ratio=1%");
     write_orders("cache", 2, "");
     play("SAVE; wait 10");
@@ -541,9 +509,8 @@ static void a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins(void **u
 }
 
 /* Each interrupted rewrite leaves another incremental file. */
-static void an_aof_of_70_files_protects_all_its_writes(void **unused)
+static void an_aof_of_70_files_protects_all_its_writes(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     for (unsigned i = 0; i < 70; i++) {
         play("SET a 1; BGREWRITEAOF; wait 10; CONFIG SET appendonly no; SET b 1");
@@ -556,9 +523,8 @@ static void an_aof_of_70_files_protects_all_its_writes(void **unused)
     assert_fates("..");
 }
 
-static void the_writes_of_a_removed_server_are_lost_with_its_disk(void **unused)
+static void the_writes_of_a_removed_server_are_lost_with_its_disk(void **)
 {
-    (void)unused;
     open_redis("");
     play("add store old on b");
     write_orders("old", 2, "");
@@ -566,9 +532,8 @@ static void the_writes_of_a_removed_server_are_lost_with_its_disk(void **unused)
     assert_fates("dd");
 }
 
-static void a_replica_keeps_its_socket_behind_its_input_buffer(void **unused)
+static void a_replica_keeps_its_socket_behind_its_input_buffer(void **)
 {
-    (void)unused;
     open_redis("");
     add_replica();
     play("set b cpu-speed=1%%; add client c on web to=cache rate=1000/s count=1");
@@ -582,9 +547,8 @@ static void a_replica_keeps_its_socket_behind_its_input_buffer(void **unused)
 }
 
 /* The AOF has writes 1 and 3, because it was off during write 2, which only the snapshot has. */
-static void a_gap_between_two_runs_of_an_aof_is_not_protected(void **unused)
+static void a_gap_between_two_runs_of_an_aof_is_not_protected(void **)
 {
-    (void)unused;
     open_redis("appendonly=yes");
     write_orders("cache", 1, "");
     play("CONFIG SET appendonly no");

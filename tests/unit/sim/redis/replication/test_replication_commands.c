@@ -8,7 +8,7 @@
 #include "sim/net/external_ports.h"
 
 #define NOT_AN_INTEGER "ERR value is not an integer or out of range"
-#define NEEDS_BOTH     "ERR FAILOVER with force option requires both a timeout and target HOST and IP."
+#define NEEDS_BOTH "ERR FAILOVER with force option requires both a timeout and target HOST and IP."
 
 static void connect_app(const char *name)
 {
@@ -16,9 +16,8 @@ static void connect_app(const char *name)
     app_open_connection(fixture.world, 1, name);
 }
 
-static void invalid_arguments_are_rejected_and_change_nothing(void **state)
+static void invalid_arguments_are_rejected_and_change_nothing(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"REPLICAOF b 6379 x", "ERR wrong number of arguments for 'replicaof' command"},
         {"REPLICAOF nowhere", "ERR wrong number of arguments for 'replicaof' command"},
@@ -56,9 +55,8 @@ static void invalid_arguments_are_rejected_and_change_nothing(void **state)
     assert_info("a", "role:master master_failover_state:no-failover master_repl_offset:50");
 }
 
-static void commands_are_rejected_in_the_wrong_role(void **state)
+static void commands_are_rejected_in_the_wrong_role(void **)
 {
-    (void)state;
     start_replicating("", "");
     assert_reply("b", "FAILOVER", "(error) ERR FAILOVER is not valid when server is a replica.");
     assert_reply("c", "FAILOVER", "(error) ERR FAILOVER requires connected replicas.");
@@ -71,9 +69,8 @@ static void commands_are_rejected_in_the_wrong_role(void **state)
     assert_reply("a", "FAILOVER TO c 6379", "(error) ERR FAILOVER target replica is not online.");
 }
 
-static void a_cluster_node_rejects_replicaof_and_failover(void **state)
+static void a_cluster_node_rejects_replicaof_and_failover(void **)
 {
-    (void)state;
     add_redis("a", "cluster-enabled=yes");
     connect_app("a");
     assert_app_reply(fixture.world, 1, "REPLICAOF NO ONE",
@@ -83,9 +80,8 @@ static void a_cluster_node_rejects_replicaof_and_failover(void **state)
         "-ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.\r\n");
 }
 
-static void replicaof_accepts_every_name_of_a_server(void **state)
+static void replicaof_accepts_every_name_of_a_server(void **)
 {
-    (void)state;
     static const char *const commands[] = {"REPLICAOF a", "REPLICAOF m-1 6379",
                                            "REPLICAOF 10.0.0.1 6379", "REPLICAOF 127.0.0.1 7001",
                                            "REPLICAOF localhost 7001"};
@@ -109,9 +105,8 @@ static void replicaof_accepts_every_name_of_a_server(void **state)
 }
 
 /* Sentinel follows its REPLICAOF with CONFIG REWRITE. */
-static void a_new_role_survives_a_restart_only_if_the_file_is_rewritten(void **state)
+static void a_new_role_survives_a_restart_only_if_the_file_is_rewritten(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a config-file=/etc/redis.conf");
     play("tell c REPLICAOF NO ONE; restart c; until 2600");
     assert_info("c", "role:slave");
@@ -123,9 +118,8 @@ static void a_new_role_survives_a_restart_only_if_the_file_is_rewritten(void **s
 }
 
 /* refreshGoodSlavesCount accepts a lag that equals the limit. */
-static void min_replicas_rejects_writes_once_the_lag_exceeds_the_limit(void **state)
+static void min_replicas_rejects_writes_once_the_lag_exceeds_the_limit(void **)
 {
-    (void)state;
     start_replicating("min-replicas-to-write=2 min-replicas-max-lag=2",
                       "replicaof=a min-replicas-to-write=1");
     play("pause b; until 5000");
@@ -142,9 +136,8 @@ static void min_replicas_rejects_writes_once_the_lag_exceeds_the_limit(void **st
     assert_info("a", "min_slaves_good_slaves:absent");
 }
 
-static void stale_reads_are_rejected_only_without_a_link(void **state)
+static void stale_reads_are_rejected_only_without_a_link(void **)
 {
-    (void)state;
     start_replicating("replica-serve-stale-data=no", "replicaof=a replica-serve-stale-data=no");
     assert_reply("a", "GET k", "\"v\"");
     assert_reply("c", "GET k", "\"v\"");
@@ -154,9 +147,8 @@ static void stale_reads_are_rejected_only_without_a_link(void **state)
 }
 
 /* The ACK does not include the GETACK that asked for it. */
-static void wait_asks_for_acks_and_returns_after_one_round_trip(void **state)
+static void wait_asks_for_acks_and_returns_after_one_round_trip(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     assert_reply("a", "WAIT 2 0", "(integer) 2");
     assert_reply("a", "WAIT -1 0", "(integer) 2");
@@ -170,9 +162,8 @@ static void wait_asks_for_acks_and_returns_after_one_round_trip(void **state)
 }
 
 /* An idle server notices a timeout when its next cron wakes the event loop. */
-static void each_wait_ends_at_its_own_timeout(void **state)
+static void each_wait_ends_at_its_own_timeout(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     play("pause c; tell a SET x 1; tell a WAIT 3 201; tell a WAIT 2 9223372036855; "
          "tell a WAIT 4 402; tell a WAIT 4294967296 18446744073710; until 3500; resume c; "
@@ -184,9 +175,8 @@ static void each_wait_ends_at_its_own_timeout(void **state)
     assert_log("a", "UNBLOCKED after 1100.0 ms");
 }
 
-static void an_app_waits_only_for_its_own_writes(void **state)
+static void an_app_waits_only_for_its_own_writes(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     connect_app("a");
     assert_app_reply(fixture.world, 1, "SET x 1", "+OK\r\n");
@@ -199,9 +189,8 @@ static void an_app_waits_only_for_its_own_writes(void **state)
     assert_app_reply(fixture.world, 2, "WAIT 2 50", ":1\r\n");
 }
 
-static void wait_blocks_the_rest_of_a_pipeline(void **state)
+static void wait_blocks_the_rest_of_a_pipeline(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("pause b; add client orders on app-1 to=a wait=1 count=3 connections=1 pipeline=3; "
          "add client other on app-1 to=a wait=2 count=1; until 2600; kill other; until 2700");
@@ -217,9 +206,8 @@ static void wait_blocks_the_rest_of_a_pipeline(void **state)
 }
 
 /* Only Redisson's lock sends this message with a timeout, so the test passes it in directly. */
-static void a_simulated_wait_returns_the_count_at_its_timeout(void **state)
+static void a_simulated_wait_returns_the_count_at_its_timeout(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     struct message request = {.type = RESP_WAIT,
                               .wait = {.replicas = 1, .write = 5, .timeout_ms = 201, .tag = 7}};
@@ -236,9 +224,8 @@ static void a_simulated_wait_returns_the_count_at_its_timeout(void **state)
 }
 
 /* replicationSetMaster calls disconnectAllBlockedClients. */
-static void a_demotion_disconnects_blocked_clients(void **state)
+static void a_demotion_disconnects_blocked_clients(void **)
 {
-    (void)state;
     start_replicating("", "");
     connect_app("a");
     app_send(fixture.world, 1, "BLPOP list 0");
@@ -251,9 +238,8 @@ static void a_demotion_disconnects_blocked_clients(void **state)
 }
 
 /* isReadyToShutdown needs the exact offset from every replica. */
-static void a_shutdown_waits_for_the_last_replica(void **state)
+static void a_shutdown_waits_for_the_last_replica(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     play("pause c; tell a SET x 1; stop a; until 4500");
     assert_metric("a.up", 1);
@@ -261,9 +247,8 @@ static void a_shutdown_waits_for_the_last_replica(void **state)
     assert_metric("a.up", 0);
 }
 
-static void failover_picks_the_first_replica_that_catches_up(void **state)
+static void failover_picks_the_first_replica_that_catches_up(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     play("pause b; tell a SET x 1");
     assert_reply("a", "FAILOVER TIMEOUT 18446744073710", "OK");
@@ -285,9 +270,8 @@ static void failover_picks_the_first_replica_that_catches_up(void **state)
 }
 
 /* replicationCron sends no PING during a failover with a timeout. */
-static void failover_is_aborted_if_its_target_does_not_catch_up(void **state)
+static void failover_is_aborted_if_its_target_does_not_catch_up(void **)
 {
-    (void)state;
     start_replicating("repl-ping-replica-period=5", "replicaof=a");
     play("pause b; tell a SET x 1; tell a FAILOVER TO 10.0.0.2 6379 TIMEOUT 801; "
          "add client orders on app-1 to=a count=1; until 3300");
@@ -301,9 +285,8 @@ static void failover_is_aborted_if_its_target_does_not_catch_up(void **state)
     assert_metric("orders.acked", 1);
 }
 
-static void a_forced_failover_loses_what_the_target_lacks(void **state)
+static void a_forced_failover_loses_what_the_target_lacks(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("cut m-1 m-2; tell a SET x 1; tell a FAILOVER TO b 6379 TIMEOUT 50 FORCE; "
          "until 2600; heal all; until 2650");
@@ -313,9 +296,8 @@ static void a_forced_failover_loses_what_the_target_lacks(void **state)
     assert_in_sync("a", "b");
 }
 
-static void failover_abort_restores_the_master_in_both_states(void **state)
+static void failover_abort_restores_the_master_in_both_states(void **)
 {
-    (void)state;
     start_replicating("", "");
     play("pause b; tell a FAILOVER; until 2600");
     assert_info("a", "role:slave master_failover_state:failover-in-progress");
@@ -330,9 +312,8 @@ static void failover_abort_restores_the_master_in_both_states(void **state)
 }
 
 /* syncCommand accepts PSYNC FAILOVER only from the history that it replicates. */
-static void a_target_with_another_history_rejects_the_failover(void **state)
+static void a_target_with_another_history_rejects_the_failover(void **)
 {
-    (void)state;
     start_replicating("", "");
     play("tell a FAILOVER; tell b REPLICAOF NO ONE; tell b REPLICAOF c; until 2600");
     assert_log("a", "FAILOVER to 10.0.0.2:6379 aborted: Failover target rejected psync request");
@@ -342,9 +323,8 @@ static void a_target_with_another_history_rejects_the_failover(void **state)
 }
 
 /* beforeSleep holds GETACK back during the pause, and replicationFeedSlaves ignores a replica. */
-static void a_wait_during_a_failover_does_not_move_the_offset(void **state)
+static void a_wait_during_a_failover_does_not_move_the_offset(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("tell a SET x 1; tell a FAILOVER TIMEOUT 5000; tell a WAIT 2 0; until 3500");
     assert_info("a", "master_repl_offset:77");
@@ -352,9 +332,8 @@ static void a_wait_during_a_failover_does_not_move_the_offset(void **state)
 }
 
 /* DEBUG SLEEP makes each replica read both connections in one iteration, in opposite orders. */
-static void a_promotion_applies_the_masters_commands_at_most_once(void **state)
+static void a_promotion_applies_the_masters_commands_at_most_once(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     connect_app("b");
     app_open_connection(fixture.world, 2, "c");
@@ -370,9 +349,8 @@ static void a_promotion_applies_the_masters_commands_at_most_once(void **state)
 }
 
 /* A cluster node keeps its role in nodes.conf, so redis.conf is not rewritten. */
-static void a_cluster_failover_silences_the_stream_and_saves_only_the_role(void **state)
+static void a_cluster_failover_silences_the_stream_and_saves_only_the_role(void **)
 {
-    (void)state;
     const char *settings =
         "cluster-enabled=yes repl-ping-replica-period=1 config-file=/etc/redis.conf";
     add_redis("a", settings);

@@ -6,9 +6,8 @@
 #include "tests/unit/fixtures/replication_fixture.h"
 
 /* syncWithMaster needs one round trip each for TCP, PING, both REPLCONFs, and PSYNC. */
-static void the_handshake_takes_four_round_trips(void **state)
+static void the_handshake_takes_four_round_trips(void **)
 {
-    (void)state;
     play("link m-1 m-2 latency=50ms");
     add_redis("a", "");
     add_redis("b", "replicaof=a");
@@ -32,9 +31,8 @@ static void the_handshake_takes_four_round_trips(void **state)
     assert_in_sync("b", "a");
 }
 
-static void a_dead_master_is_retried_immediately_and_then_every_second(void **state)
+static void a_dead_master_is_retried_immediately_and_then_every_second(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("kill a; until 4500");
     assert_log("b", "02.500  Connection with master lost.|"
@@ -48,18 +46,16 @@ static void a_dead_master_is_retried_immediately_and_then_every_second(void **st
 }
 
 /* The kernel resets the connection, because the master dies with an unread ACK. */
-static void a_reset_link_is_retried_immediately(void **state)
+static void a_reset_link_is_retried_immediately(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("pause a; until 3500; kill a; until 3600");
     assert_log("b", "03.500  Connection with master lost.|03.500  Reconnecting to MASTER");
     assert_connections(0);
 }
 
-static void a_broken_handshake_is_retried_at_the_next_cron(void **state)
+static void a_broken_handshake_is_retried_at_the_next_cron(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("pause a");
     add_redis("b", "replicaof=a");
@@ -70,9 +66,8 @@ static void a_broken_handshake_is_retried_at_the_next_cron(void **state)
 }
 
 /* With one retry, the kernel gives up after 1 + 2 seconds. */
-static void a_failed_connect_logs_the_error_of_the_kernel(void **state)
+static void a_failed_connect_logs_the_error_of_the_kernel(void **)
 {
-    (void)state;
     play("set m-2 tcp_syn_retries=1; cut m-1 m-2; set m-1 subnet=lan; set m-3 subnet=lan");
     add_redis("a", "");
     play("power-cut m-1");
@@ -84,9 +79,8 @@ static void a_failed_connect_logs_the_error_of_the_kernel(void **state)
 }
 
 /* The first link keeps the only port in TIME_WAIT. The log lines are those of Redis 7.0.15. */
-static void a_replica_without_a_free_port_retries_every_second(void **state)
+static void a_replica_without_a_free_port_retries_every_second(void **)
 {
-    (void)state;
     play("set m-2 ip_local_port_range=\"40000 40000\"");
     start_replicating("", NULL);
     play("tell b REPLICAOF NO ONE; until 3500; tell b REPLICAOF a 6379; until 5500");
@@ -97,9 +91,8 @@ static void a_replica_without_a_free_port_retries_every_second(void **state)
     assert_in_sync("b", "a");
 }
 
-static void a_removed_master_leaves_its_replica_retrying(void **state)
+static void a_removed_master_leaves_its_replica_retrying(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("remove a; until 4500");
     assert_log("b", "03.001  Connecting to MASTER|04.001  Connecting to MASTER");
@@ -108,9 +101,8 @@ static void a_removed_master_leaves_its_replica_retrying(void **state)
     assert_connections(0);
 }
 
-static void a_replica_of_itself_never_synchronizes(void **state)
+static void a_replica_of_itself_never_synchronizes(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("tell a REPLICAOF localhost 6379; until 1500");
     assert_log("a", "01.001  Master is currently unable to PSYNC but should be in the future");
@@ -118,9 +110,8 @@ static void a_replica_of_itself_never_synchronizes(void **state)
 }
 
 /* replicationCron compares whole seconds with `>`, so a timeout of 2 s fires after 3 s. */
-static void a_silent_link_times_out_at_both_ends(void **state)
+static void a_silent_link_times_out_at_both_ends(void **)
 {
-    (void)state;
     start_replicating("repl-timeout=2", NULL);
     play("set b repl-timeout=2; cut m-1 m-2; until 7500");
     assert_log("b", "04.001  MASTER timeout: no data nor PING received...|"
@@ -134,9 +125,8 @@ static void a_silent_link_times_out_at_both_ends(void **state)
     assert_true(was_traced("a", TRACE_REPLICA_LOST, id_of("b"), 0));
 }
 
-static void all_silent_replicas_are_dropped_in_the_same_cron(void **state)
+static void all_silent_replicas_are_dropped_in_the_same_cron(void **)
 {
-    (void)state;
     start_replicating("repl-timeout=2", "replicaof=a");
     play("isolate m-1; until 5000");
     assert_info("a", "connected_slaves:2");
@@ -145,9 +135,8 @@ static void all_silent_replicas_are_dropped_in_the_same_cron(void **state)
     assert_metric("a.connected_clients", 0);
 }
 
-static void pings_keep_an_idle_link_alive(void **state)
+static void pings_keep_an_idle_link_alive(void **)
 {
-    (void)state;
     start_replicating("repl-ping-replica-period=3 repl-timeout=2", "replicaof=b repl-timeout=3");
     play("set b repl-timeout=3 repl-ping-replica-period=1; until 9000");
     assert_info("c", "slave_repl_offset:78 master_last_io_seconds_ago:3");
@@ -160,9 +149,8 @@ static void pings_keep_an_idle_link_alive(void **state)
     assert_info("a", "master_repl_offset:92");
 }
 
-static void an_error_reply_to_ping_ends_the_handshake(void **state)
+static void an_error_reply_to_ping_ends_the_handshake(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("kill a");
     add_redis("b", "replicaof=a replica-serve-stale-data=no");
@@ -179,18 +167,16 @@ static void an_error_reply_to_ping_ends_the_handshake(void **state)
     assert_connections(0);
 }
 
-static void a_master_at_maxclients_rejects_the_handshake(void **state)
+static void a_master_at_maxclients_rejects_the_handshake(void **)
 {
-    (void)state;
     start_replicating("maxclients=1", "replicaof=a");
     assert_log("c", "Error reply to PING from master: '-ERR max number of clients reached'");
     assert_connections(1);
 }
 
 /* masterTryPartialResynchronization leaves repl_ack_off at 0 until the next ACK. */
-static void a_short_gap_is_filled_from_the_backlog(void **state)
+static void a_short_gap_is_filled_from_the_backlog(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=b");
     play("tell a CLIENT KILL TYPE replica; tell a SET x 1; tell a INCR x; until 2510");
     assert_log("b", "Trying a partial resynchronization|"
@@ -211,9 +197,8 @@ static void a_short_gap_is_filled_from_the_backlog(void **state)
     assert_connections(2);
 }
 
-static void a_gap_beyond_the_backlog_needs_a_full_sync(void **state)
+static void a_gap_beyond_the_backlog_needs_a_full_sync(void **)
 {
-    (void)state;
     start_replicating("repl-backlog-size=16384", NULL);
     play("pause b; tell a CLIENT KILL TYPE replica");
     write_kibibytes(16);
@@ -229,9 +214,8 @@ static void a_gap_beyond_the_backlog_needs_a_full_sync(void **state)
 }
 
 /* shiftReplicationId keeps the old ID, and the disconnected replicas learn the new one. */
-static void a_promoted_replica_continues_the_old_history(void **state)
+static void a_promoted_replica_continues_the_old_history(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     const struct info_value old_id = read_info("a", "master_replid");
     play("tell b REPLICAOF NO ONE; tell b SET x 1; tell a REPLICAOF b; until 2600");
@@ -258,9 +242,8 @@ static void a_promoted_replica_continues_the_old_history(void **state)
 }
 
 /* Both servers reach the offset 100, but with different commands. */
-static void a_diverged_master_needs_a_full_sync(void **state)
+static void a_diverged_master_needs_a_full_sync(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     play("tell b REPLICAOF NO ONE; tell b SET x 1; tell a SET y 12345678901234567890123; "
          "until 2600; tell a REPLICAOF b; until 4500");
@@ -272,9 +255,8 @@ static void a_diverged_master_needs_a_full_sync(void **state)
 }
 
 /* replicationCacheMasterUsingMyself offers even a history that no replica has ever seen. */
-static void an_unrelated_history_needs_a_full_sync(void **state)
+static void an_unrelated_history_needs_a_full_sync(void **)
 {
-    (void)state;
     start_replicating("", "");
     play("tell b REPLICAOF NO ONE; tell c REPLICAOF b; until 2800");
     assert_log("b", "Partial resynchronization not accepted: Replication ID mismatch");
@@ -284,9 +266,8 @@ static void an_unrelated_history_needs_a_full_sync(void **state)
     assert_info("b", "second_repl_offset:-1 master_replid2:" NO_REPLID);
 }
 
-static void a_replica_that_is_ahead_of_its_new_master_needs_a_full_sync(void **state)
+static void a_replica_that_is_ahead_of_its_new_master_needs_a_full_sync(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a");
     play("cut m-1 m-2; tell a SET x 1; until 2600; tell c REPLICAOF b; until 2700");
     assert_log("b", "for lack of backlog (Replica request was: 78).");
@@ -294,9 +275,8 @@ static void a_replica_that_is_ahead_of_its_new_master_needs_a_full_sync(void **s
     assert_info("a", "connected_slaves:1");
 }
 
-static void a_replica_without_a_history_offers_none_to_its_next_master(void **state)
+static void a_replica_without_a_history_offers_none_to_its_next_master(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a");
     add_redis("c", "");
@@ -305,9 +285,8 @@ static void a_replica_without_a_history_offers_none_to_its_next_master(void **st
 }
 
 /* loadDataFromDisk takes the replication ID and the offset from dump.rdb. */
-static void a_restarted_replica_resumes_from_the_snapshot_of_its_sync(void **state)
+static void a_restarted_replica_resumes_from_the_snapshot_of_its_sync(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     add_redis("c", "replicaof=a");
     play("until 2800; kill a; restart c; until 2900");
@@ -318,9 +297,8 @@ static void a_restarted_replica_resumes_from_the_snapshot_of_its_sync(void **sta
     assert_in_sync("c", "b");
 }
 
-static void a_restarted_master_resumes_from_its_snapshot(void **state)
+static void a_restarted_master_resumes_from_its_snapshot(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     const struct info_value old_id = read_info("a", "master_replid");
     play("tell a SAVE; until 2600; restart a; until 3500");
@@ -330,9 +308,8 @@ static void a_restarted_master_resumes_from_its_snapshot(void **state)
     assert_in_sync("b", "a");
 }
 
-static void an_aof_or_a_standalone_snapshot_has_no_history(void **state)
+static void an_aof_or_a_standalone_snapshot_has_no_history(void **)
 {
-    (void)state;
     start_replicating("appendonly=yes", "");
     play("kill b; tell a SAVE; tell c SAVE; until 2600; restart a; restart c; until 2700");
     assert_info("a", "master_repl_offset:0 second_repl_offset:-1 repl_backlog_active:0");
@@ -340,9 +317,8 @@ static void an_aof_or_a_standalone_snapshot_has_no_history(void **state)
 }
 
 /* repl-backlog-ttl is 3,600 s, and counts from the last replica, the promotion or the start. */
-static void a_master_without_replicas_frees_its_backlog_after_an_hour(void **state)
+static void a_master_without_replicas_frees_its_backlog_after_an_hour(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a config-file=/etc/redis.conf");
     const struct info_value old_id = read_info("a", "master_replid");
     play("tell b REPLICAOF NO ONE; tell c REPLICAOF NO ONE; tell c CONFIG REWRITE; "
@@ -360,9 +336,8 @@ static void a_master_without_replicas_frees_its_backlog_after_an_hour(void **sta
     assert_int_equal(count_logged("a", "backlog freed"), 1);
 }
 
-static void a_replica_and_its_master_keep_their_backlogs(void **state)
+static void a_replica_and_its_master_keep_their_backlogs(void **)
 {
-    (void)state;
     start_replicating("repl-ping-replica-period=10", NULL);
     play("until 3603500");
     assert_info("a", "repl_backlog_first_byte_offset:1");
@@ -370,9 +345,8 @@ static void a_replica_and_its_master_keep_their_backlogs(void **state)
 }
 
 /* syncCommand calls clearReplicationId2 when it creates the backlog. */
-static void the_first_backlog_discards_the_second_id(void **state)
+static void the_first_backlog_discards_the_second_id(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a");
     play("tell b REPLICAOF NO ONE");
@@ -381,9 +355,8 @@ static void the_first_backlog_discards_the_second_id(void **state)
     assert_info("b", "second_repl_offset:-1 master_replid2:" NO_REPLID);
 }
 
-static void a_replica_between_two_attempts_has_no_timeout(void **state)
+static void a_replica_between_two_attempts_has_no_timeout(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a repl-timeout=1");
     play("kill a; until 500; pause b; until 3500; resume b; until 5500");
@@ -391,9 +364,8 @@ static void a_replica_between_two_attempts_has_no_timeout(void **state)
 }
 
 /* A real replica sends none of these, so the test passes them in directly. */
-static void a_master_ignores_a_repeated_psync_and_an_older_ack(void **state)
+static void a_master_ignores_a_repeated_psync_and_an_older_ack(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     const uint32_t link = repl_of(fixture.world, id_of("b"))->link;
     const struct message psync = {.type = RESP_PSYNC, .sync = {0, UINT64_MAX}};
@@ -407,9 +379,8 @@ static void a_master_ignores_a_repeated_psync_and_an_older_ack(void **state)
 }
 
 /* The ledger looks for a write in all servers that are kin. */
-static void a_replica_joins_its_masters_group_before_the_sync(void **state)
+static void a_replica_joins_its_masters_group_before_the_sync(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a");
     add_redis("c", "");

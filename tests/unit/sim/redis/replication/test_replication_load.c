@@ -24,9 +24,8 @@ static void start_slow_fsync(void)
     play("tell a SET k v; until 500");
 }
 
-static void a_failed_fsync_aborts_the_sync(void **state)
+static void a_failed_fsync_aborts_the_sync(void **)
 {
-    (void)state;
     start_slow_fsync();
     play("fail-disk m-2");
     run_until_logged("b", "Failed trying to sync the temp DB to disk in MASTER <-> REPLICA "
@@ -37,9 +36,8 @@ static void a_failed_fsync_aborts_the_sync(void **state)
 }
 
 /* readSyncBulkPayload does not read the socket between the last byte and the end of the load. */
-static void a_complete_snapshot_is_loaded_even_if_the_master_dies(void **state)
+static void a_complete_snapshot_is_loaded_even_if_the_master_dies(void **)
 {
-    (void)state;
     start_slow_fsync();
     assert_info("b", "master_sync_in_progress:1");
     play("kill a; until 2500");
@@ -49,18 +47,16 @@ static void a_complete_snapshot_is_loaded_even_if_the_master_dies(void **state)
     assert_connections(0);
 }
 
-static void the_end_of_a_snapshot_is_read_before_the_end_of_the_stream(void **state)
+static void the_end_of_a_snapshot_is_read_before_the_end_of_the_stream(void **)
 {
-    (void)state;
     add_redis("a", "repl-diskless-sync=no");
     add_redis("b", "replicaof=a");
     play("tell a SET k v; until 50; pause b; until 200; kill a; until 300; resume b; until 400");
     assert_reply("b", "GET k", "\"v\"");
 }
 
-static void a_promotion_during_the_fsync_leaves_a_working_master(void **state)
+static void a_promotion_during_the_fsync_leaves_a_working_master(void **)
 {
-    (void)state;
     start_slow_fsync();
     add_external_app(fixture.world);
     app_open_connection(fixture.world, 1, "b");
@@ -73,9 +69,8 @@ static void a_promotion_during_the_fsync_leaves_a_working_master(void **state)
 }
 
 /* replicationSendNewlineToMaster sends one newline in each second. */
-static void a_loading_replica_keeps_its_link_alive_with_newlines(void **state)
+static void a_loading_replica_keeps_its_link_alive_with_newlines(void **)
 {
-    (void)state;
     start_slow_load();
     play("tell a SET k v; until 3300");
     assert_reply("b", "GET k", "(error) LOADING Redis is loading the dataset in memory");
@@ -88,9 +83,8 @@ static void a_loading_replica_keeps_its_link_alive_with_newlines(void **state)
     assert_in_sync("b", "a");
 }
 
-static void a_replica_that_is_paused_while_loading_times_out_and_resumes(void **state)
+static void a_replica_that_is_paused_while_loading_times_out_and_resumes(void **)
 {
-    (void)state;
     start_slow_load();
     play("pause b; until 3500; resume b; until 7500");
     assert_log("a", "03.001  Disconnecting timedout replica (streaming sync)");
@@ -99,18 +93,16 @@ static void a_replica_that_is_paused_while_loading_times_out_and_resumes(void **
     assert_connections(1);
 }
 
-static void a_changed_setting_takes_effect_after_the_load(void **state)
+static void a_changed_setting_takes_effect_after_the_load(void **)
 {
-    (void)state;
     start_slow_load();
     play("set b replicaof=; until 4500");
     assert_log("b", "Finished with success|MASTER MODE enabled");
     assert_reply("b", "DBSIZE", "(integer) 20");
 }
 
-static void a_replica_that_loads_its_own_files_is_already_a_replica(void **state)
+static void a_replica_that_loads_its_own_files_is_already_a_replica(void **)
 {
-    (void)state;
     start_slow_load();
     play("until 4000; restart b; until 4500");
     assert_info(
@@ -121,9 +113,8 @@ static void a_replica_that_loads_its_own_files_is_already_a_replica(void **state
 }
 
 /* emptyData blocks the event loop, but rdbLoad serves clients with -LOADING. */
-static void a_replica_is_silent_while_it_flushes_its_old_data(void **state)
+static void a_replica_is_silent_while_it_flushes_its_old_data(void **)
 {
-    (void)state;
     start_slow_load();
     add_external_app(fixture.world);
     app_open_connection(fixture.world, 1, "b");
@@ -143,9 +134,8 @@ static void a_replica_is_silent_while_it_flushes_its_old_data(void **state)
     assert_int_equal(count_logged("b", "Loading DB in memory"), 3);
 }
 
-static void a_replica_without_enough_memory_is_killed_by_the_load(void **state)
+static void a_replica_without_enough_memory_is_killed_by_the_load(void **)
 {
-    (void)state;
     play("set m-2 ram=20MiB");
     start_slow_load();
     play("until 4000");
@@ -153,9 +143,8 @@ static void a_replica_without_enough_memory_is_killed_by_the_load(void **state)
     assert_int_equal(count_logged("b", "Finished with success"), 0);
 }
 
-static void a_sync_kills_the_replicas_own_snapshot(void **state)
+static void a_sync_kills_the_replicas_own_snapshot(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "rdb-key-save-delay=500000");
     play("tell a SET k v; tell b SET old 1; tell b BGSAVE; tell b REPLICAOF a; until 1000; "
@@ -164,9 +153,8 @@ static void a_sync_kills_the_replicas_own_snapshot(void **state)
 }
 
 /* restartAOFAfterSYNC rewrites the AOF, because the old one describes the old data. */
-static void a_sync_rewrites_the_replicas_aof(void **state)
+static void a_sync_rewrites_the_replicas_aof(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "appendonly=yes");
     play("until 100; tell a SET k v; tell b SET old 1; tell b REPLICAOF a; until 500; "
@@ -175,9 +163,8 @@ static void a_sync_rewrites_the_replicas_aof(void **state)
 }
 
 /* emptyData touches the watched keys that exist, but dbAddRDBLoad touches none. */
-static void a_sync_aborts_a_transaction_that_watches_a_flushed_key(void **state)
+static void a_sync_aborts_a_transaction_that_watches_a_flushed_key(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "");
     add_external_app(fixture.world);
@@ -193,9 +180,8 @@ static void a_sync_aborts_a_transaction_that_watches_a_flushed_key(void **state)
     assert_app_reply(fixture.world, 1, "EXEC", "*-1\r\n");
 }
 
-static void an_empty_master_wipes_the_last_copy_of_acknowledged_writes(void **state)
+static void an_empty_master_wipes_the_last_copy_of_acknowledged_writes(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("add client orders on app-1 to=a count=7; until 2600; kill a; until 2700");
     assert_metric("a.only_copied", 7);
@@ -205,9 +191,8 @@ static void an_empty_master_wipes_the_last_copy_of_acknowledged_writes(void **st
 }
 
 /* The RDB's RESIZEDB sizes the table, and each loaded key starts at LFU_INIT_VAL. */
-static void a_sync_builds_the_same_keyspace_as_a_restart(void **state)
+static void a_sync_builds_the_same_keyspace_as_a_restart(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("add client orders on app-1 to=a count=65; until 200");
     add_redis("b", "replicaof=a maxmemory-policy=allkeys-lfu");
@@ -217,9 +202,8 @@ static void a_sync_builds_the_same_keyspace_as_a_restart(void **state)
     assert_true(keys->slots == 128 && keys->old_slots == 0);
 }
 
-static void a_synchronized_replica_serves_the_writes_after_its_promotion(void **state)
+static void a_synchronized_replica_serves_the_writes_after_its_promotion(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("add client orders on app-1 to=a count=7; until 100");
     add_redis("b", "replicaof=a");
@@ -228,9 +212,8 @@ static void a_synchronized_replica_serves_the_writes_after_its_promotion(void **
     assert_metric("orders.unreachable", 0);
 }
 
-static void a_second_transfer_keeps_the_first_snapshot_until_it_is_complete(void **state)
+static void a_second_transfer_keeps_the_first_snapshot_until_it_is_complete(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     play("set a rdb-key-save-delay=1000000; tell b REPLICAOF NO ONE; tell b REPLICAOF a; "
          "until 2600; kill a; until 2700");
@@ -240,9 +223,8 @@ static void a_second_transfer_keeps_the_first_snapshot_until_it_is_complete(void
 }
 
 /* Both servers have a value for the same key, so b's three writes are replaced by a's. */
-static void a_sync_loses_the_writes_of_an_unrelated_master(void **state)
+static void a_sync_loses_the_writes_of_an_unrelated_master(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "");
     play("add client first on app-1 to=a keys=1 count=2; until 50; "
@@ -253,9 +235,8 @@ static void a_sync_loses_the_writes_of_an_unrelated_master(void **state)
     assert_int_equal(life_of(fixture.world, 5).cause, LOST_DEMOTED);
 }
 
-static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(void **state)
+static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "");
     play("add client older on app-1 to=b keys=1 count=1; until 100");
@@ -269,9 +250,8 @@ static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(
     assert_metric("older.lost", 1);
 }
 
-static void a_sync_replaces_a_newer_value_with_the_older_one_of_the_master(void **state)
+static void a_sync_replaces_a_newer_value_with_the_older_one_of_the_master(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "");
     play("add client older on app-1 to=a keys=1 count=1; until 100");

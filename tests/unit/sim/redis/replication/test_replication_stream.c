@@ -33,9 +33,8 @@ static const char *report(enum language language)
     return table;
 }
 
-static void info_and_role_describe_both_ends(void **state)
+static void info_and_role_describe_both_ends(void **)
 {
-    (void)state;
     start_replicating("", "replicaof=a port=6380");
     play("pause c; until 3500");
     assert_replication_section("a", "role:master\nconnected_slaves:2\n"
@@ -58,9 +57,8 @@ static void info_and_role_describe_both_ends(void **state)
     assert_memory_not_equal(id.string + 24, id.string + 32, 8);
 }
 
-static void a_master_that_never_had_a_replica_has_no_stream(void **state)
+static void a_master_that_never_had_a_replica_has_no_stream(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("tell a SET k v; tell a WAIT 1 10; until 1500");
     assert_info("a", "master_repl_offset:0 second_repl_offset:-1 repl_backlog_active:0 "
@@ -70,9 +68,8 @@ static void a_master_that_never_had_a_replica_has_no_stream(void **state)
 }
 
 /* Each size is the length of the command in RESP. MULTI takes 15 bytes, and EXEC 14. */
-static void the_offset_grows_by_the_bytes_of_each_command(void **state)
+static void the_offset_grows_by_the_bytes_of_each_command(void **)
 {
-    (void)state;
     static const struct {
         const char *command;
         int bytes;
@@ -100,9 +97,8 @@ static void the_offset_grows_by_the_bytes_of_each_command(void **state)
     assert_info("c", "db2:keys=1,expires=0,avg_ttl=0 db10:keys=3,expires=0,avg_ttl=0");
 }
 
-static void a_replica_counts_the_commands_of_its_master(void **state)
+static void a_replica_counts_the_commands_of_its_master(void **)
 {
-    (void)state;
     start_replicating("", NULL);
     const long long sent = INFO_NUMBER("a", "total_net_output_bytes");
     play("tell a SET x 1; tell a INCR x; tell a DEL x; tell a LPUSH l 1; until 2600");
@@ -112,9 +108,8 @@ static void a_replica_counts_the_commands_of_its_master(void **state)
     assert_int_equal(INFO_NUMBER("a", "total_net_output_bytes") - sent, 27 + 21 + 20 + 29);
 }
 
-static void commands_of_one_iteration_share_a_segment(void **state)
+static void commands_of_one_iteration_share_a_segment(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a");
     play("until 1500");
@@ -125,9 +120,8 @@ static void commands_of_one_iteration_share_a_segment(void **state)
 }
 
 /* incrementalTrimReplicationBacklog frees a block only if the rest exceeds the size. */
-static void the_backlog_is_trimmed_in_whole_blocks(void **state)
+static void the_backlog_is_trimmed_in_whole_blocks(void **)
 {
-    (void)state;
     start_replicating("repl-backlog-size=32768", NULL);
     int64_t previous = 50;
     for (int64_t written = 4096; written <= 102400; written += 4096) {
@@ -145,9 +139,8 @@ static void the_backlog_is_trimmed_in_whole_blocks(void **state)
     }
 }
 
-static void the_backlog_keeps_what_the_slowest_replica_still_needs(void **state)
+static void the_backlog_keeps_what_the_slowest_replica_still_needs(void **)
 {
-    (void)state;
     play("set m-1 tcp_wmem=16KiB; set m-2 tcp_rmem=16KiB");
     start_replicating("repl-backlog-size=16384", "replicaof=a");
     play("pause b");
@@ -164,9 +157,8 @@ static void the_backlog_keeps_what_the_slowest_replica_still_needs(void **state)
 }
 
 /* canFeedReplicaReplBuffer skips a replica whose snapshot has not started. */
-static void a_replica_holds_no_backlog_before_the_fork(void **state)
+static void a_replica_holds_no_backlog_before_the_fork(void **)
 {
-    (void)state;
     add_redis("a", "repl-backlog-size=16384 repl-diskless-sync-delay=5");
     add_redis("b", "replicaof=a");
     play("until 100");
@@ -174,9 +166,8 @@ static void a_replica_holds_no_backlog_before_the_fork(void **state)
     between(fixture.world, "a.repl_backlog_histlen", 16384, 16384 + 20480);
 }
 
-static void a_backlog_returns_its_memory(void **state)
+static void a_backlog_returns_its_memory(void **)
 {
-    (void)state;
     add_redis("a", "");
     const uint64_t before = fixture.world->region.arena_live;
     repl_backlog_open(fixture.world, id_of("a"));
@@ -196,9 +187,8 @@ static void a_backlog_returns_its_memory(void **state)
 }
 
 /* processCommand panics, because a replica cannot reject a command of its master. */
-static void a_replica_that_cannot_persist_crashes_on_the_next_write(void **state)
+static void a_replica_that_cannot_persist_crashes_on_the_next_write(void **)
 {
-    (void)state;
     start_replicating("repl-ping-replica-period=1",
                       "replicaof=a replica-ignore-disk-write-errors=yes");
     play("set b save=\"60 1\"; fail-disk m-2; tell b BGSAVE; set c save=\"60 1\"; "
@@ -209,9 +199,8 @@ static void a_replica_that_cannot_persist_crashes_on_the_next_write(void **state
     assert_in_sync("c", "a");
 }
 
-static void a_write_is_safe_from_disk_loss_only_if_it_can_reach_a_replica(void **state)
+static void a_write_is_safe_from_disk_loss_only_if_it_can_reach_a_replica(void **)
 {
-    (void)state;
     play("link m-1 m-2 latency=50ms");
     start_replicating("", NULL);
     play("add client first on app-1 to=a count=3; until 2530; tell a WAIT 2 1");
@@ -222,9 +211,8 @@ static void a_write_is_safe_from_disk_loss_only_if_it_can_reach_a_replica(void *
     assert_metric("a.at_risk_disk", 3);
 }
 
-static void the_replica_that_is_furthest_ahead_decides_the_risk(void **state)
+static void the_replica_that_is_furthest_ahead_decides_the_risk(void **)
 {
-    (void)state;
     play("link m-1 m-2 latency=50ms");
     start_replicating("", NULL);
     play("set a repl-diskless-sync-delay=5");
@@ -234,9 +222,8 @@ static void the_replica_that_is_furthest_ahead_decides_the_risk(void **state)
     assert_metric("a.at_risk_disk", 0);
 }
 
-static void the_report_lists_replicas_below_their_master(void **state)
+static void the_report_lists_replicas_below_their_master(void **)
 {
-    (void)state;
     assert_string_equal(report(LANGUAGE_EN), "There is no master.\n");
     start_replicating("", "replicaof=b");
     play("cut m-1 m-2; tell a SET x 1; until 4500");
@@ -253,9 +240,8 @@ static void the_report_lists_replicas_below_their_master(void **state)
                                              " c 0 다운\n");
 }
 
-static void the_report_follows_a_full_sync(void **state)
+static void the_report_follows_a_full_sync(void **)
 {
-    (void)state;
     start_replicating("rdb-key-save-delay=1000000", "");
     play("set m-3 fsync=2s; tell c REPLICAOF a; until 3200");
     const char *expected = "a 50 master, backlog from 0\n"
@@ -271,9 +257,8 @@ static void the_report_follows_a_full_sync(void **state)
     assert_non_null(strstr(report(LANGUAGE_EN), "\nc 100 master, backlog from 50\n"));
 }
 
-static void a_published_message_passes_through_a_chain_and_leaves_the_backlogs(void **state)
+static void a_published_message_passes_through_a_chain_and_leaves_the_backlogs(void **)
 {
-    (void)state;
     start_replicating("repl-backlog-size=16384", "replicaof=b");
     add_external_app(fixture.world);
     app_open_connection(fixture.world, 1, "c");
@@ -291,9 +276,8 @@ static void a_published_message_passes_through_a_chain_and_leaves_the_backlogs(v
 }
 
 /* feedReplicationBuffer checks the limit before the kernel can take any of the bytes. */
-static void a_value_above_the_output_limit_drops_a_healthy_replica(void **state)
+static void a_value_above_the_output_limit_drops_a_healthy_replica(void **)
 {
-    (void)state;
     start_replicating("repl-backlog-size=16384 client-output-buffer-limit=\"replica 64kb 0 0\"",
                       NULL);
     play("add client small on app-1 to=a value=30KB count=1; until 2550");
@@ -303,18 +287,15 @@ static void a_value_above_the_output_limit_drops_a_healthy_replica(void **state)
                     "Connection with replica 10.0.0.2:6379 lost.");
 }
 
-static void count_short_segments(void *count, struct world *world,
-                                 const struct wire_segment *segment)
+static void count_short_segments(void *count, struct world *, const struct wire_segment *segment)
 {
-    (void)world;
     if (segment->fate == WIRE_LEFT && segment->to == id_of("b") && segment->length % 1448 != 0)
         ++*(unsigned *)count;
 }
 
 /* _writeToClient writes one block of the backlog at a time, and each write ends a segment. */
-static void a_batch_of_more_than_16_kib_takes_two_writes(void **state)
+static void a_batch_of_more_than_16_kib_takes_two_writes(void **)
 {
-    (void)state;
     static unsigned writes;
     start_replicating("", NULL);
     /* The large value opens the congestion window. */
@@ -328,9 +309,8 @@ static void a_batch_of_more_than_16_kib_takes_two_writes(void **state)
 }
 
 /* sentinelSendHello sends the name under which the master is monitored. */
-static void a_hello_carries_the_monitored_name(void **state)
+static void a_hello_carries_the_monitored_name(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("add sentinel s on m-2 watch=none; tell s SENTINEL MONITOR mymaster 10.0.0.1 6379 1");
     add_external_app(fixture.world);

@@ -25,9 +25,8 @@ static void add_large_master(const char *settings)
 }
 
 /* The stream is "$EOF:", a mark of 40 bytes, CRLF, the snapshot, and the mark again. */
-static void a_diskless_sync_replaces_the_data_and_the_snapshot(void **state)
+static void a_diskless_sync_replaces_the_data_and_the_snapshot(void **)
 {
-    (void)state;
     add_large_master("");
     add_redis("b", "");
     const struct info_value first_id = read_info("a", "master_replid");
@@ -59,9 +58,8 @@ static void a_diskless_sync_replaces_the_data_and_the_snapshot(void **state)
 }
 
 /* The header is "$", six digits and CRLF, and the commands follow without waiting for an ACK. */
-static void a_sync_from_disk_sends_the_file_and_then_the_stream(void **state)
+static void a_sync_from_disk_sends_the_file_and_then_the_stream(void **)
 {
-    (void)state;
     add_large_master("repl-diskless-sync=no repl-diskless-sync-delay=5");
     add_redis("b", "replicaof=a");
     play("until 50; tell a SET k v; until 190");
@@ -87,9 +85,8 @@ static void a_sync_from_disk_sends_the_file_and_then_the_stream(void **state)
 }
 
 /* shouldStartChildReplication counts the delay from the replica that has waited longest. */
-static void replicas_that_arrive_during_the_delay_share_one_fork(void **state)
+static void replicas_that_arrive_during_the_delay_share_one_fork(void **)
 {
-    (void)state;
     add_redis("a", "repl-diskless-sync-delay=5 repl-timeout=2");
     play("until 1000");
     add_redis("b", "replicaof=a repl-timeout=2");
@@ -108,9 +105,8 @@ static void replicas_that_arrive_during_the_delay_share_one_fork(void **state)
     assert_in_sync("c", "a");
 }
 
-static void newlines_keep_a_replica_waiting_for_a_slow_snapshot(void **state)
+static void newlines_keep_a_replica_waiting_for_a_slow_snapshot(void **)
 {
-    (void)state;
     add_slow_master("repl-diskless-sync=no repl-timeout=1");
     add_redis("b", "replicaof=a repl-timeout=1");
     play("until 3000");
@@ -127,9 +123,8 @@ static void newlines_keep_a_replica_waiting_for_a_slow_snapshot(void **state)
 }
 
 /* syncCommand copies the output buffer of a replica that waits for the same file. */
-static void a_second_replica_joins_a_snapshot_on_disk(void **state)
+static void a_second_replica_joins_a_snapshot_on_disk(void **)
 {
-    (void)state;
     start_replicating("repl-diskless-sync=no rdb-key-save-delay=500000", NULL);
     play("destroy m-2; power-on m-2; until 2600; tell a INCR n");
     add_redis("c", "replicaof=a");
@@ -141,9 +136,8 @@ static void a_second_replica_joins_a_snapshot_on_disk(void **state)
 }
 
 /* checkChildrenDone starts the next fork, and a newline would corrupt the running transfer. */
-static void a_second_replica_waits_for_the_end_of_a_diskless_sync(void **state)
+static void a_second_replica_waits_for_the_end_of_a_diskless_sync(void **)
 {
-    (void)state;
     add_slow_master("");
     add_redis("b", "replicaof=a");
     play("until 500");
@@ -162,9 +156,8 @@ static void a_second_replica_waits_for_the_end_of_a_diskless_sync(void **state)
     assert_in_sync("c", "a");
 }
 
-static void a_replica_cannot_join_a_snapshot_that_a_user_started(void **state)
+static void a_replica_cannot_join_a_snapshot_that_a_user_started(void **)
 {
-    (void)state;
     start_replicating("repl-diskless-sync=no repl-diskless-sync-delay=5 rdb-key-save-delay=250000",
                       NULL);
     play("tell a BGSAVE; tell a SET x 1");
@@ -177,18 +170,16 @@ static void a_replica_cannot_join_a_snapshot_that_a_user_started(void **state)
 }
 
 /* replconfCommand reaps a finished child, so the first ACK does not have to wait for a cron. */
-static void an_early_ack_starts_the_stream(void **state)
+static void an_early_ack_starts_the_stream(void **)
 {
-    (void)state;
     add_redis("a", "");
     add_redis("b", "replicaof=a");
     play("until 5; tell a SET k v; until 20");
     assert_in_sync("b", "a");
 }
 
-static void a_failed_snapshot_drops_every_waiting_replica(void **state)
+static void a_failed_snapshot_drops_every_waiting_replica(void **)
 {
-    (void)state;
     add_slow_master("repl-diskless-sync=no");
     add_redis("b", "replicaof=a");
     add_redis("c", "replicaof=a");
@@ -201,9 +192,8 @@ static void a_failed_snapshot_drops_every_waiting_replica(void **state)
     assert_null(find_file("b", "temp-"));
 }
 
-static void a_failed_snapshot_does_not_send_the_previous_file(void **state)
+static void a_failed_snapshot_does_not_send_the_previous_file(void **)
 {
-    (void)state;
     add_redis("a", "repl-diskless-sync=no");
     play("tell a SAVE; until 10; fail-disk m-1");
     add_redis("b", "replicaof=a");
@@ -212,9 +202,8 @@ static void a_failed_snapshot_does_not_send_the_previous_file(void **state)
     assert_int_equal(sent_by("a", RESP_BULK_HEAD).count, 0);
 }
 
-static void a_failed_fork_drops_every_waiting_replica(void **state)
+static void a_failed_fork_drops_every_waiting_replica(void **)
 {
-    (void)state;
     play("set m-1 ram=256MiB overcommit_memory=2");
     add_redis("a", "repl-diskless-sync-delay=1");
     play("tell a DEBUG POPULATE 80 key 1000000");
@@ -228,9 +217,8 @@ static void a_failed_fork_drops_every_waiting_replica(void **state)
 }
 
 /* rdbPipeReadHandler reads the next chunk only when every replica has taken the previous one. */
-static void a_stuck_replica_delays_the_others_until_it_times_out(void **state)
+static void a_stuck_replica_delays_the_others_until_it_times_out(void **)
 {
-    (void)state;
     add_large_master("repl-diskless-sync-delay=1 repl-timeout=2 rdb-key-save-delay=20000");
     add_redis("b", "replicaof=a");
     add_redis("c", "replicaof=a");
@@ -242,9 +230,8 @@ static void a_stuck_replica_delays_the_others_until_it_times_out(void **state)
     assert_in_sync("c", "a");
 }
 
-static void a_slow_replica_does_not_time_out_while_it_makes_progress(void **state)
+static void a_slow_replica_does_not_time_out_while_it_makes_progress(void **)
 {
-    (void)state;
     add_large_master("repl-timeout=2");
     play("link m-1 m-2 bandwidth=320Kbit");
     add_redis("b", "replicaof=a");
@@ -253,9 +240,8 @@ static void a_slow_replica_does_not_time_out_while_it_makes_progress(void **stat
     assert_in_sync("b", "a");
 }
 
-static void a_replica_that_was_stuck_briefly_does_not_time_out_later(void **state)
+static void a_replica_that_was_stuck_briefly_does_not_time_out_later(void **)
 {
-    (void)state;
     add_large_master("repl-timeout=2 rdb-key-save-delay=300000");
     add_redis("b", "replicaof=a");
     play("until 100; pause b; until 2900; resume b; until 8500");
@@ -263,9 +249,8 @@ static void a_replica_that_was_stuck_briefly_does_not_time_out_later(void **stat
     assert_in_sync("b", "a");
 }
 
-static void a_stalled_transfer_shows_its_progress_and_times_out(void **state)
+static void a_stalled_transfer_shows_its_progress_and_times_out(void **)
 {
-    (void)state;
     add_large_master("repl-diskless-sync=no repl-timeout=1");
     add_redis("b", "replicaof=a repl-timeout=2");
     play("until 105; cut m-1 m-2; until 3000");
@@ -285,9 +270,8 @@ static void a_stalled_transfer_shows_its_progress_and_times_out(void **state)
 }
 
 /* REPL_MAX_WRITTEN_BEFORE_FSYNC is 8 MiB. */
-static void a_replica_flushes_the_transfer_every_8_mib(void **state)
+static void a_replica_flushes_the_transfer_every_8_mib(void **)
 {
-    (void)state;
     add_redis("a", "");
     play("tell a DEBUG POPULATE 12 key 1000000; set m-2 disk-bandwidth=100GB");
     add_redis("b", "replicaof=a");
@@ -297,9 +281,8 @@ static void a_replica_flushes_the_transfer_every_8_mib(void **state)
     assert_in_range(find_file("b", "temp-")->durable, 8u << 20, (8u << 20) + 16384);
 }
 
-static void a_full_disk_aborts_the_transfer_and_keeps_the_old_data(void **state)
+static void a_full_disk_aborts_the_transfer_and_keeps_the_old_data(void **)
 {
-    (void)state;
     add_large_master("repl-diskless-sync-delay=1");
     add_redis("b", "");
     play("tell b SET old 1; fill-disk m-2; tell b REPLICAOF a; until 1500");
@@ -312,9 +295,8 @@ static void a_full_disk_aborts_the_transfer_and_keeps_the_old_data(void **state)
     assert_in_sync("b", "a");
 }
 
-static void a_promotion_during_the_transfer_discards_it(void **state)
+static void a_promotion_during_the_transfer_discards_it(void **)
 {
-    (void)state;
     add_slow_master("");
     add_redis("b", "replicaof=a");
     play("until 500; tell b REPLICAOF NO ONE; until 1500");

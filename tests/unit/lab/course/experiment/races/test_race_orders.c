@@ -23,9 +23,8 @@ static void assert_order_counts(const char *text, uint32_t orders, uint32_t fail
     close_race_file(file);
 }
 
-static void orders_that_differ_only_in_a_wait_count_once(void **state)
+static void orders_that_differ_only_in_a_wait_count_once(void **)
 {
-    (void)state;
     assert_order_counts(RACE_WORLD("mysql") "route a " READ_THEN_WRITE
                                             "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE,
                         30, 20, 0);
@@ -36,9 +35,8 @@ static void orders_that_differ_only_in_a_wait_count_once(void **state)
                         10, 0, 0);
 }
 
-static void a_line_that_waits_ends_when_the_lock_is_released(void **state)
+static void a_line_that_waits_ends_when_the_lock_is_released(void **)
 {
-    (void)state;
     struct race_file *file = open_race_file(RACE_WORLD(
         "mysql") "route a " READ_THEN_WRITE "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE);
     const struct race_run *run = play_whole_execution_order(file, "aaabbb");
@@ -55,9 +53,8 @@ static void a_line_that_waits_ends_when_the_lock_is_released(void **state)
 }
 
 /* Both statements end at the same point, but only one of them started before the commit. */
-static void a_wait_that_changes_a_result_counts_as_a_distinct_order(void **state)
+static void a_wait_that_changes_a_result_counts_as_a_distinct_order(void **)
 {
-    (void)state;
     struct race_file *file = open_race_file(RACE_WORLD(
         "postgres") "set db transaction_isolation=repeatable-read\n"
                     "route a \"begin; update t 1 = value - 1; commit\"\nroute b \"begin; update t "
@@ -71,14 +68,13 @@ static void a_wait_that_changes_a_result_counts_as_a_distinct_order(void **state
     close_race_file(file);
 }
 
-static void a_deadlock_is_a_separate_outcome(void **state)
+static void a_deadlock_is_a_separate_outcome(void **)
 {
     static const char *const files[] = {
         RACE_WORLD("mysql") OPPOSITE_ROWS, RACE_WORLD("postgres") OPPOSITE_ROWS,
         RACE_WORLD("mysql") "route a \"lock x; lock y; unlock y; unlock x\"\nroute b \"lock y; "
                             "lock x; unlock x; unlock y\"\n" TWO_REQUESTS
                             "invariant t.sum == 200\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         struct race_file *file = open_race_file(files[i]);
         const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
@@ -91,9 +87,8 @@ static void a_deadlock_is_a_separate_outcome(void **state)
     }
 }
 
-static void each_iteration_and_each_remote_handler_is_a_move(void **state)
+static void each_iteration_and_each_remote_handler_is_a_move(void **)
 {
-    (void)state;
     assert_order_counts(
         RACE_WORLD("mysql") "route a \"keys = select t limit 2; for k in keys incr redis n:k\"\n"
                             "route b \"incr redis y\"\n" TWO_REQUESTS "invariant redis.keys == 3\n",
@@ -104,9 +99,8 @@ static void each_iteration_and_each_remote_handler_is_a_move(void **state)
         3, 0, 0);
 }
 
-static void a_retry_follows_its_first_attempt_and_has_its_id(void **state)
+static void a_retry_follows_its_first_attempt_and_has_its_id(void **)
 {
-    (void)state;
     struct race_file *file = open_race_file(
         RACE_WORLD("mysql") "route a \"insert log id catch duplicate-key return\"\n"
                             "request A shop a\nrequest B other a retry\ninvariant log.rows == 1\n");
@@ -116,9 +110,8 @@ static void a_retry_follows_its_first_attempt_and_has_its_id(void **state)
     close_race_file(file);
 }
 
-static void a_lease_ends_only_when_time_passes(void **state)
+static void a_lease_ends_only_when_time_passes(void **)
 {
-    (void)state;
     struct race_file *file =
         open_race_file(RACE_WORLD("mysql") "route a \"lock x in redis lease=3s; n = select t 1; "
                                            "update t 1 = n - 1; unlock x\"\n"
@@ -137,9 +130,8 @@ static void a_lease_ends_only_when_time_passes(void **state)
     close_race_file(file);
 }
 
-static void a_search_simulates_each_long_stall_once(void **state)
+static void a_search_simulates_each_long_stall_once(void **)
 {
-    (void)state;
     struct race_file *file =
         open_race_file(RACE_WORLD("mysql") "route a \"lock x in redis lease=1h; n = select t 1; "
                                            "update t 1 = n - 1; unlock x\"\n"
@@ -157,9 +149,8 @@ static void a_search_simulates_each_long_stall_once(void **state)
     close_race_file(file);
 }
 
-static void a_consumer_starts_when_its_message_arrives(void **state)
+static void a_consumer_starts_when_its_message_arrives(void **)
 {
-    (void)state;
     struct race_file *file = open_race_file(RACE_WORLD(
         "mysql") "add rabbitmq mq on db-1\n"
                  "route a \"begin; insert log id; publish mq log:id confirms=yes; commit\"\n"
@@ -172,10 +163,9 @@ static void a_consumer_starts_when_its_message_arrives(void **state)
     close_race_file(file);
 }
 
-static void a_request_waits_for_a_thread_or_a_connection(void **state)
+static void a_request_waits_for_a_thread_or_a_connection(void **)
 {
     static const char *const limits[] = {"set shop maxThreads=1\n", "set shop maximumPoolSize=1\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof limits / sizeof *limits; i++) {
         char text[2048] = "";
         text_printf(&TEXT(text),
@@ -186,11 +176,10 @@ static void a_request_waits_for_a_thread_or_a_connection(void **state)
     }
 }
 
-static void a_search_that_stops_at_its_limit_is_never_complete(void **state)
+static void a_search_that_stops_at_its_limit_is_never_complete(void **)
 {
     char text[4096] = "";
     struct text source = TEXT(text);
-    (void)state;
     text_add(&source, RACE_WORLD("mysql"));
     for (unsigned i = 0; i < 2 * ROUTE_LINES_MAX; i++)
         text_printf(&source, "%s    incr redis n\n",
@@ -213,7 +202,7 @@ static void a_search_that_stops_at_its_limit_is_never_complete(void **state)
     close_race_file(file);
 }
 
-static void each_mistake_has_its_line_and_its_cause(void **state)
+static void each_mistake_has_its_line_and_its_cause(void **)
 {
     static const char *const cases[][2] = {
         {"request A shop a\n" NO_LOST_UPDATE,
@@ -228,7 +217,6 @@ static void each_mistake_has_its_line_and_its_cause(void **state)
         {"request A shop a\nrequest B shop a\n" NO_LOST_UPDATE
          "tour start t\ntour stop \"Go.\" play=AAz\n",
          "is not an order"}};
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char text[2048] = "", path[] = TEMPORARY_PATH;

@@ -58,9 +58,8 @@ static void write_complete_brief(void)
     write_brief_file("fail-1.lab", NULL);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-    (void)state;
     if (!mkdtemp(temp_dir))
         return 1;
     snprintf(folder, sizeof folder, "%s/small", temp_dir);
@@ -70,9 +69,8 @@ static int begin(void **state)
     return brief == NULL;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-    (void)state;
     static const char *const files[] = {"en.md", "ko.md", "world.lab", "pass-1.lab", "fail-1.lab"};
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         write_brief_file(files[i], NULL);
@@ -93,9 +91,8 @@ static void assert_output_has(const char *expected)
         fail_msg("\"%s\" is not in \"%s\"", expected, said);
 }
 
-static void a_failed_requirement_reports_its_time_and_component(void **state)
+static void a_failed_requirement_reports_its_time_and_component(void **)
 {
-    (void)state;
     assert_true(run_trials(WORLD, 1));
     assert_false(result.passed);
     assert_int_equal(result.cost, 10000);
@@ -111,9 +108,8 @@ static void a_failed_requirement_reports_its_time_and_component(void **state)
         said, "4 of 5 requirements pass. The design costs $7 (10,000 won) a month for 1 host.");
 }
 
-static void a_failing_value_is_never_rounded_to_a_passing_one(void **state)
+static void a_failing_value_is_never_rounded_to_a_passing_one(void **)
 {
-    (void)state;
     assert_true(run_trials(PASSING_DESIGN, 1));
     result.requirements[2] =
         (struct brief_finding){.known = true, .measured = {.unit = UNIT_DURATION}};
@@ -141,9 +137,8 @@ static struct brief *open_built_in_brief(const char *name)
     return built_in;
 }
 
-static void a_producer_that_cannot_start_reports_the_reason(void **state)
+static void a_producer_that_cannot_start_reports_the_reason(void **)
 {
-    (void)state;
     struct brief *orders = open_built_in_brief("orders-never-lost");
     char *design = brief_read_reference_design(orders, "fail-5.lab");
     assert_true(
@@ -159,9 +154,8 @@ static void a_producer_that_cannot_start_reports_the_reason(void **state)
     brief_close(orders);
 }
 
-static void built_in_trials_disable_restarts_for_killed_processes(void **state)
+static void built_in_trials_disable_restarts_for_killed_processes(void **)
 {
-    (void)state;
     static const char *const names[] = {"chat-50000",        "live-taxis",    "notifications",
                                         "orders-never-lost", "sale-database", "shop-sessions",
                                         "first-come-coupons"};
@@ -175,9 +169,8 @@ static void built_in_trials_disable_restarts_for_killed_processes(void **state)
     }
 }
 
-static void parallel_sliced_and_replayed_runs_agree(void **state)
+static void parallel_sliced_and_replayed_runs_agree(void **)
 {
-    (void)state;
     static struct brief_result sliced;
     static const char design[] = WORLD "machine spare ram=1GiB\n";
     struct text error_text = TEXT(said);
@@ -210,9 +203,8 @@ static void parallel_sliced_and_replayed_runs_agree(void **state)
     free(script);
 }
 
-static void a_run_continues_from_the_shared_start_with_its_own_target(void **state)
+static void a_run_continues_from_the_shared_start_with_its_own_target(void **)
 {
-    (void)state;
     static const char design[] = "machine spare ram=1GiB\n" GROUND "add server shop on web " SERVER
                                  " sessions=memory\n" PEOPLE;
     struct brief_trying *evaluation =
@@ -241,9 +233,8 @@ static void a_run_continues_from_the_shared_start_with_its_own_target(void **sta
     brief_evaluation_close(evaluation);
 }
 
-static void valid_designs_pass_with_any_component_names(void **state)
+static void valid_designs_pass_with_any_component_names(void **)
 {
-    (void)state;
     assert_true(run_trials("network latency=5ms\nmachine town\nmachine a ram=1GiB\n"
                            "add store b on a\nset b appendonly=yes appendfsync=always\n"
                            "add server c on a " SERVER " sessions=b maxThreads=50\n"
@@ -254,9 +245,8 @@ static void valid_designs_pass_with_any_component_names(void **state)
     assert_int_equal(result.ignored_line, 8);
 }
 
-static void too_much_hardware_does_not_pass(void **state)
+static void too_much_hardware_does_not_pass(void **)
 {
-    (void)state;
     assert_true(run_trials(PASSING_DESIGN "set web ram=4GiB\n", 0));
     assert_int_equal(result.passed_count, result.total_count - 1);
     assert_false(result.within_budget);
@@ -264,9 +254,8 @@ static void too_much_hardware_does_not_pass(void **state)
     assert_false(result.passed);
 }
 
-static void a_design_cannot_change_the_fixed_components(void **state)
+static void a_design_cannot_change_the_fixed_components(void **)
 {
-    (void)state;
     static const char *const forbidden[][2] = {
         {PASSING_DESIGN "set people rate=1/s",
          "requires people.rate to be 100/s, but the design sets it to 1/s"},
@@ -314,9 +303,8 @@ static void a_design_cannot_change_the_fixed_components(void **state)
            "add client people on phones to=shop op=ws connections=20\n"
 #define CHAT_TRIAL "```lab trial \"Idle\"\nrun 2s\nneed \"No zlib\" shop.native_memory == 0\n```\n"
 
-static void a_design_may_change_the_stack_but_not_its_costs(void **state)
+static void a_design_may_change_the_stack_but_not_its_costs(void **)
 {
-    (void)state;
     static const char *const stacks[] = {"webflux", "stomp", "netty", "node", "custom"};
     write_brief_file("world.lab", CHAT);
     struct brief *chat = brief_open(folder, LANGUAGE_EN, &TEXT(said));
@@ -338,9 +326,8 @@ static void a_design_may_change_the_stack_but_not_its_costs(void **state)
         fail_msg("%s", said);
 }
 
-static void only_the_server_can_turn_compression_off(void **state)
+static void only_the_server_can_turn_compression_off(void **)
 {
-    (void)state;
     const struct brief_options options = {.jobs = 1};
     write_brief_file("en.md", FRONT_MATTER PROSE CHAT_TRIAL);
     write_brief_file("ko.md", FRONT_MATTER PROSE CHAT_TRIAL);
@@ -364,9 +351,8 @@ static void note(void *user, const char *line)
     text_add(user, line);
 }
 
-static void check_reports_mistakes_in_a_brief(void **state)
+static void check_reports_mistakes_in_a_brief(void **)
 {
-    (void)state;
     static const char *const mistakes[][3] = {
         {"fail-1.lab", PASSING_DESIGN, "must fail"},
         {"pass-1.lab", WORLD, "must pass"},
@@ -393,9 +379,8 @@ static void check_reports_mistakes_in_a_brief(void **state)
     }
 }
 
-static void a_design_that_serves_nobody_passes_no_trial(void **state)
+static void a_design_that_serves_nobody_passes_no_trial(void **)
 {
-    (void)state;
     assert_true(run_trials(GROUND "add store hub on web min-replicas-to-write=1\n"
                                   "add server shop on web " SERVER " sessions=hub\n" PEOPLE,
                            1));
@@ -404,7 +389,7 @@ static void a_design_that_serves_nobody_passes_no_trial(void **state)
         strstr(brief_failure_reason(brief, &result, 1, LANGUAGE_EN), "No user was served"));
 }
 
-static void trials_stop_when_every_server_has_run_out_of_memory(void **state)
+static void trials_stop_when_every_server_has_run_out_of_memory(void **)
 {
     static const char *const cases[][2] = {
         {"set chat-1 ram=1GiB", "ran out of RAM"},
@@ -413,7 +398,6 @@ static void trials_stop_when_every_server_has_run_out_of_memory(void **state)
     struct brief *chat =
         brief_open(OUTAGE_SOURCE_DIR "/briefs/chat-50000", LANGUAGE_EN, &TEXT(said));
     char design[1024];
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         snprintf(design, sizeof design, "%s%s\n", chat->world, cases[i][0]);
         assert_true(

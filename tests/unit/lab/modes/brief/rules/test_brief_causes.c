@@ -40,10 +40,9 @@ static void write_file(const char *name, const char *text)
     assert_int_equal(fclose(file), 0);
 }
 
-static int open_brief(void **state)
+static int open_brief(void **)
 {
     char problem[1024] = "";
-    (void)state;
     folder = place_make();
     write_file("en.md", brief_text);
     write_file("ko.md", brief_text);
@@ -53,9 +52,8 @@ static int open_brief(void **state)
     return 0;
 }
 
-static int close_brief(void **state)
+static int close_brief(void **)
 {
-    (void)state;
     brief_close(brief);
     place_remove(&folder);
     return 0;
@@ -77,9 +75,8 @@ static void assert_reason(uint32_t need, enum language language, const char *exp
         fail_msg("\"%s\" is not in \"%s\"", expected, reason);
 }
 
-static void an_exhausted_pool_is_named_and_lettuce_avoids_it(void **state)
+static void an_exhausted_pool_is_named_and_lettuce_avoids_it(void **)
 {
-    (void)state;
     evaluate("set b calls_connections=1");
     for (uint32_t need = NEED_DOWNTIME; need <= NEED_WORLD; need++) {
         assert_reason(need, LANGUAGE_EN, "Most users were connected");
@@ -93,23 +90,20 @@ static void an_exhausted_pool_is_named_and_lettuce_avoids_it(void **state)
     assert_true(result.requirements[NEED_DOWNTIME].passed);
 }
 
-static void a_frozen_bus_is_not_blamed_on_the_pool(void **state)
+static void a_frozen_bus_is_not_blamed_on_the_pool(void **)
 {
-    (void)state;
     evaluate("set b bus=spare");
     assert_reason(NEED_DOWNTIME, LANGUAGE_EN, "Publishing to the message bus failed.");
 }
 
-static void late_messages_are_named(void **state)
+static void late_messages_are_named(void **)
 {
-    (void)state;
     evaluate("set b message_cost=100ms");
     assert_reason(NEED_DOWNTIME, LANGUAGE_EN, "longer than the client's timeout");
 }
 
-static void the_briefs_own_text_remains_if_the_users_were_offline(void **state)
+static void the_briefs_own_text_remains_if_the_users_were_offline(void **)
 {
-    (void)state;
     evaluate("set lb to=a");
     assert_reason(NEED_DOWNTIME, LANGUAGE_EN, OFFLINE);
     assert_reason(NEED_WORLD, LANGUAGE_EN, OFFLINE);

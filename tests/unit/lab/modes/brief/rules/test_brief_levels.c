@@ -71,17 +71,15 @@ static void write_brief(const char *suffix, const char *old, const char *replace
     }
 }
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-    (void)state;
     assert_non_null(mkdtemp(parent));
     snprintf(folder, sizeof folder, "%s/small", parent);
     return mkdir(folder, 0700);
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         char path[128];
         snprintf(path, sizeof path, "%s/%s", folder, files[i].name);
@@ -105,9 +103,8 @@ static bool evaluate(const struct brief *brief, uint64_t changes)
     return result.passed;
 }
 
-static void changes_choose_the_lines_of_the_world(void **state)
+static void changes_choose_the_lines_of_the_world(void **)
 {
-    (void)state;
     write_brief(NULL, NULL, NULL);
     struct brief *brief = open_brief();
     char *world = levels_write_world(brief, BIG | AOF);
@@ -135,9 +132,8 @@ static void append_report(struct text *to, const struct brief *brief, uint64_t c
     brief_evaluation_close(evaluation);
 }
 
-static void a_run_decides_the_verdict_and_the_cause(void **state)
+static void a_run_decides_the_verdict_and_the_cause(void **)
 {
-    (void)state;
     write_brief(NULL, NULL, NULL);
     struct brief *brief = open_brief();
     char report[512] = "";
@@ -158,9 +154,8 @@ static void a_run_decides_the_verdict_and_the_cause(void **state)
 }
 
 /* The store is down from 1 s until `start`, and is sampled every second. */
-static void a_timed_goal_shows_when_it_held_for_good(void **state)
+static void a_timed_goal_shows_when_it_held_for_good(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {
         {"at 2500ms start cache\n", "pass   Up: 2 s\n"},
         {"at 4500ms start cache\n", "pass   Up: 4 s\n"},
@@ -186,9 +181,8 @@ static void a_timed_goal_shows_when_it_held_for_good(void **state)
     }
 }
 
-static void a_design_without_the_host_fails_and_says_why(void **state)
+static void a_design_without_the_host_fails_and_says_why(void **)
 {
-    (void)state;
     write_brief(".md", "host=store", "host=other");
     struct brief *brief = open_brief();
     char reason[256] = "";
@@ -198,9 +192,8 @@ static void a_design_without_the_host_fails_and_says_why(void **state)
     brief_close(brief);
 }
 
-static void a_full_list_gets_the_hint_to_take_a_change_back(void **state)
+static void a_full_list_gets_the_hint_to_take_a_change_back(void **)
 {
-    (void)state;
     write_brief(NULL, NULL, NULL);
     struct brief *brief = open_brief();
     struct level_hint hint = levels_choose_hint(brief, 1, SPARE, &brief->levels->causes[1]);
@@ -216,9 +209,8 @@ static void note_problem(void *user, const char *line)
     text_printf(user, "%s\n", line);
 }
 
-static void check_reports_mistakes(void **state)
+static void check_reports_mistakes(void **)
 {
-    (void)state;
     static const char *const mistakes[][4] = {
         {".md", "solution aof\ntrap big", "solution aof\ntrap aof", "`aof` must fail"},
         {".md", "<= 0", "< 0", "`aof` must pass, but fails with seed 1: Kept"},

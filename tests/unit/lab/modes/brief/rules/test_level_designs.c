@@ -48,9 +48,8 @@ static void print_design(const char *verdict, uint32_t level, uint64_t changes)
     print_message("%s: --level %u --changes %s\n", verdict, level, names);
 }
 
-static void the_reference_designs_pass(void **state)
+static void the_reference_designs_pass(void **)
 {
-    (void)state;
     for (uint32_t level = 1; level <= brief->levels->count; level++)
         assert_true(run_design(level, levels_get_reference(brief, level), 0));
 }
@@ -78,9 +77,8 @@ static uint64_t follow_hint(uint32_t level, uint64_t changes, struct level_hint 
 }
 
 /* Every declared cause is tried in turn, so this holds whatever a run would reveal. */
-static void hints_end_at_a_declared_solution(void **state)
+static void hints_end_at_a_declared_solution(void **)
 {
-    (void)state;
     uint64_t random = 1;
     for (uint32_t round = 0, cause = 0; round < 600; round++) {
         const uint32_t level = 1 + round % brief->levels->count;
@@ -104,9 +102,8 @@ static void hints_end_at_a_declared_solution(void **state)
     }
 }
 
-static void hints_lead_real_runs_to_a_pass(void **state)
+static void hints_lead_real_runs_to_a_pass(void **)
 {
-    (void)state;
     const unsigned long count = read_count("OUTAGE_HINTED_DESIGNS");
     uint64_t random = 2;
     if (count == 0)
@@ -143,9 +140,8 @@ static bool combine_rows(const struct level *level, unsigned rows, uint64_t *cha
     return (*changes & chosen) == chosen;
 }
 
-static void no_pass_depends_on_the_seed(void **state)
+static void no_pass_depends_on_the_seed(void **)
 {
-    (void)state;
     if (!read_count("OUTAGE_ALL_DESIGNS"))
         skip();
 

@@ -10,9 +10,8 @@ static struct brief_report *report_first_test(uint32_t level, const char *names)
                          1);
 }
 
-static void a_failed_goal_names_its_component(void **state)
+static void a_failed_goal_names_its_component(void **)
 {
-    (void)state;
     static const struct {
         uint32_t level, goal;
         const char *changes, *title, *figure, *component, *mark;
@@ -37,9 +36,8 @@ static void a_failed_goal_names_its_component(void **state)
     }
 }
 
-static void one_run_can_have_two_causes(void **state)
+static void one_run_can_have_two_causes(void **)
 {
-    (void)state;
     struct brief_report *report = report_first_test(2, "sockets,second,bus,autostart,replica");
     const struct brief_goal *goals = report->tests[0].goals;
     assert_true(goals[0].passed);
@@ -58,9 +56,8 @@ static void one_run_can_have_two_causes(void **state)
 
 /* Level 3 also runs the earlier levels' tests. test_level_variations tries every level and change.
  */
-static void a_solution_without_one_of_its_changes_fails_with_a_cause(void **state)
+static void a_solution_without_one_of_its_changes_fails_with_a_cause(void **)
 {
-    (void)state;
     const uint64_t solution = levels_get_reference(brief, 3);
     for (uint32_t change = 0; change < brief->levels->change_count; change++)
         if (solution & levels_get(brief, 3)->offered & levels_bit(change))
@@ -74,9 +71,8 @@ static const char *write_review(uint32_t level, const char *names)
     return review;
 }
 
-static void a_review_is_about_this_design(void **state)
+static void a_review_is_about_this_design(void **)
 {
-    (void)state;
     assert_non_null(strstr(write_review(1, "sockets,threads"), "four STOMP threads"));
     assert_null(strstr(write_review(1, "sockets,second,bus"), "four STOMP threads"));
     assert_non_null(
@@ -90,9 +86,8 @@ static void a_review_is_about_this_design(void **state)
     assert_null(strstr(write_review(4, LEVEL_4), "health check"));
 }
 
-static void level_4_lists_its_timeout_once(void **state)
+static void level_4_lists_its_timeout_once(void **)
 {
-    (void)state;
     static const char *const designs[] = {"second,move,heartbeat", "second,data,standby,heartbeat"};
     for (size_t i = 0; i < sizeof designs / sizeof *designs; i++) {
         int count = 0;
@@ -104,9 +99,8 @@ static void level_4_lists_its_timeout_once(void **state)
     }
 }
 
-static void level_6_accepts_the_queue_alert(void **state)
+static void level_6_accepts_the_queue_alert(void **)
 {
-    (void)state;
     const uint64_t changes = levels_get_reference(brief, 6) | parse_design("queue");
     assert_true(levels_is_within_limit(brief, 6, changes));
     assert_int_equal(levels_find_extras(brief, 6, changes), 0);

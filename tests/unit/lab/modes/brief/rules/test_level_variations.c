@@ -5,9 +5,8 @@
 /* Tier: ci, design, exhaustive, slow, cost=10. */
 #include "tests/unit/fixtures/chat_levels_fixture.h"
 
-static void every_failed_goal_has_a_cause(void **state)
+static void every_failed_goal_has_a_cause(void **)
 {
-    (void)state;
     for (uint32_t number = 1; number <= brief->levels->count; number++) {
         const struct level *level = levels_get(brief, number);
         unsigned designs = 0, failures = 0;
@@ -26,9 +25,8 @@ static void every_failed_goal_has_a_cause(void **state)
 }
 
 /* Lettuce once asked the rebooted Sentinel first, and so wrote to the old master with this seed. */
-static void level_5_keeps_its_counts_with_seed_4(void **state)
+static void level_5_keeps_its_counts_with_seed_4(void **)
 {
-    (void)state;
     const struct level *level = levels_get(brief, 5);
     for (uint32_t i = 0; level->designs[i].is_solution; i++) {
         const struct brief_options options = {

@@ -69,14 +69,13 @@ static void assert_equals_plain_run(const struct live_row *row, const char *comm
     session_close(session);
 }
 
-static void each_response_shares_the_past_and_equals_a_plain_run(void **unused)
+static void each_response_shares_the_past_and_equals_a_plain_run(void **)
 {
     static const char *const commands[] = {"", "kill users",
                                            "set web external=1ms\nafter 8s set web external=300ms",
                                            "set web maxThreads=50\nrestart web"};
     struct lab *lab = open_experiment_text(POOL_EXPERIMENT, 80, 24);
     struct explore *explore = explore_get_state(&lab->model);
-    (void)unused;
     for (unsigned seed = 1, random = 1; seed <= 12; seed++) {
         static struct live_sample past[256];
         unsigned gaps_ms[3];
@@ -116,9 +115,8 @@ static void each_response_shares_the_past_and_equals_a_plain_run(void **unused)
     close_lab(lab);
 }
 
-static void clicks_alone_choose_compare_and_keep_a_fix(void **unused)
+static void clicks_alone_choose_compare_and_keep_a_fix(void **)
 {
-    (void)unused;
     for (int is_phone = 0; is_phone < 2; is_phone++) {
         struct lab *lab = open_experiment_text(POOL_EXPERIMENT, is_phone ? PHONE_COLUMNS : 80,
                                                is_phone ? PHONE_ROWS : 24);
@@ -151,14 +149,13 @@ static void clicks_alone_choose_compare_and_keep_a_fix(void **unused)
     }
 }
 
-static void a_tour_continues_with_its_own_fix_after_a_mistake(void **unused)
+static void a_tour_continues_with_its_own_fix_after_a_mistake(void **)
 {
     struct lab *lab = open_experiment_text(
         POOL_EXPERIMENT "tour start t d@2s\ntour stop \"Slow.\"\n"
                         "tour button \"Respond\" threads@6s\ntour stop \"Solved.\"\n"
                         "tour button \"Grow\" high@20s\ntour stop \"Grown.\"\n",
         80, 24);
-    (void)unused;
     type_and_finish(lab, "T");
     for (const char *const *label =
              (const char *[]){"Skip to", "Respond", "Choose a fix", "Try this fix", "Skip to",
@@ -169,10 +166,9 @@ static void a_tour_continues_with_its_own_fix_after_a_mistake(void **unused)
     close_lab(lab);
 }
 
-static void an_earlier_fault_has_a_repair_key_and_a_visited_row_stays(void **unused)
+static void an_earlier_fault_has_a_repair_key_and_a_visited_row_stays(void **)
 {
     struct lab *lab = open_experiment_text(POOL_EXPERIMENT, 120, 40);
-    (void)unused;
     explore_choose_value(&lab->model, 1);
     type_and_finish(lab, "k");
     assert_shows(lab, "Rare");
@@ -195,9 +191,8 @@ static void assert_file_prints(const char *source, const char *command, const ch
         fail_msg("expected %s in:\n%s", expected, output);
 }
 
-static void a_stopped_app_and_a_brief_recovery_do_not_pass(void **unused)
+static void a_stopped_app_and_a_brief_recovery_do_not_pass(void **)
 {
-    (void)unused;
     assert_file_prints(POOL_EXPERIMENT,
                        "\"$OUTAGE_PROGRAM\" --lang en explore $F --compare fixes --json | grep -oE "
                        "'\"result\": ?\"[a-z]+' | cut -d'\"' -f4",
@@ -215,7 +210,7 @@ static void a_stopped_app_and_a_brief_recovery_do_not_pass(void **unused)
         "The pool is large enough.");
 }
 
-static void check_explains_each_mistake(void **unused)
+static void check_explains_each_mistake(void **)
 {
     static const char *const cases[][2] = {
         {POOL_EXPERIMENT, "1 passed"},
@@ -227,7 +222,6 @@ static void check_explains_each_mistake(void **unused)
         {POOL_EXPERIMENT "trouble fix rp \"Short\" restart web\n", "choose a longer name"},
         {POOL_EXPERIMENT "trouble fix no \"No\" kill web\ntrouble result works \"Yes.\"\n",
          "this response fails"}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         assert_file_prints(cases[i][0], "\"$OUTAGE_PROGRAM\" --lang en check $F", cases[i][1]);
 }

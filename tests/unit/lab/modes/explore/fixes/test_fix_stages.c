@@ -35,9 +35,8 @@ static const char *get_heading(void)
 
 /* --- Offers ----------------------------------------------------------------------------------- */
 
-static void a_story_plays_up_to_its_trouble(void **state)
+static void a_story_plays_up_to_its_trouble(void **)
 {
-    (void)state;
     tiny_open(SHOP TINY_DISK TROUBLE START, "disk=aof");
     assert_string_equal(list_choices(), "  F  Fix an outage\n");
     tiny_press("F");
@@ -52,9 +51,8 @@ static void a_story_plays_up_to_its_trouble(void **state)
     assert_stage(FIXES_CLOSED);
 }
 
-static void a_fix_is_offered_only_during_a_trouble(void **state)
+static void a_fix_is_offered_only_during_a_trouble(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP, "x@0.5s");
     tiny_seek(400);
     assert_string_equal(list_choices(), "");
@@ -73,9 +71,8 @@ static void a_fix_is_offered_only_during_a_trouble(void **state)
     assert_null(fixes_find_offer(tiny.explore));
 }
 
-static void a_fix_needs_a_past_and_room_in_the_plan(void **state)
+static void a_fix_needs_a_past_and_room_in_the_plan(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP, "x@0s");
     tiny_seek(0);
     assert_null(fixes_find_offer(tiny.explore));
@@ -87,9 +84,8 @@ static void a_fix_needs_a_past_and_room_in_the_plan(void **state)
 
 #define SHORT_TOUR "tour start t\ntour stop \"A.\"\ntour button \"B\" d@1s\ntour stop \"C.\"\n"
 
-static void a_tour_and_its_lesson_offer_nothing_else(void **state)
+static void a_tour_and_its_lesson_offer_nothing_else(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_LOAD TROUBLE START SHORT_TOUR, .starts_tour = true);
     assert_string_equal(list_choices(), "");
     tiny_press("Enter");
@@ -100,9 +96,8 @@ static void a_tour_and_its_lesson_offer_nothing_else(void **state)
     assert_string_equal(list_choices(), "  F  Fix an outage\n");
 }
 
-static void the_load_keys_start_from_the_present_level(void **state)
+static void the_load_keys_start_from_the_present_level(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_LOAD, "high@0.5s");
     tiny_seek(400);
     assert_string_equal(list_choices(), "  +  High load\n");
@@ -114,9 +109,8 @@ static void the_load_keys_start_from_the_present_level(void **state)
 
 /* --- Stages ----------------------------------------------------------------------------------- */
 
-static void the_clock_waits_for_the_choice(void **state)
+static void the_clock_waits_for_the_choice(void **)
 {
-    (void)state;
     tiny_open(SHOP TINY_DISK TROUBLE "trouble fix log \"Log\" when=disk:aof start cache\n" START,
               "x@0.2s d@1s", "disk");
     tiny_seek(700);
@@ -141,9 +135,8 @@ static void the_clock_waits_for_the_choice(void **state)
     assert_plan("x@0.2s d@1s");
 }
 
-static void the_responses_are_compared_and_one_is_kept(void **state)
+static void the_responses_are_compared_and_one_is_kept(void **)
 {
-    (void)state;
     int values[EXPERIMENT_VALUES] = {0};
     tiny_open(FIXABLE_SHOP, .compared = "fixes");
     tiny_press("1 Enter Up");
@@ -169,9 +162,8 @@ static void the_responses_are_compared_and_one_is_kept(void **state)
     assert_plan("x@0.5s");
 }
 
-static void a_tour_continues_with_its_own_fix(void **state)
+static void a_tour_continues_with_its_own_fix(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP FIX_TOUR, .starts_tour = true);
     skip_to_result();
     press_button("Respond");
@@ -183,9 +175,8 @@ static void a_tour_continues_with_its_own_fix(void **state)
     assert_has(list_choices(), "F  Fix an outage");
 }
 
-static void keeping_a_fix_leaves_the_last_stop(void **state)
+static void keeping_a_fix_leaves_the_last_stop(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP "tour start fix x@0.5s\ntour stop \"It is down.\" moment=1s\n"
                            "tour button \"Respond\" start@1s\ntour stop \"It is back.\"\n",
               .starts_tour = true);
@@ -195,9 +186,8 @@ static void keeping_a_fix_leaves_the_last_stop(void **state)
     assert_clock("3000 playing");
 }
 
-static void plain_mode_has_the_same_stages(void **state)
+static void plain_mode_has_the_same_stages(void **)
 {
-    (void)state;
     open_plain(FIXABLE_SHOP);
     tiny_plain("start\n");
     assert_stage(FIXES_CLOSED);
@@ -210,9 +200,8 @@ static void plain_mode_has_the_same_stages(void **state)
     assert_int_equal(tiny.explore->position.plan.moment_ns, SECOND_NS);
 }
 
-static void a_story_without_a_fault_or_a_trouble_offers_nothing(void **state)
+static void a_story_without_a_fault_or_a_trouble_offers_nothing(void **)
 {
-    (void)state;
     tiny_open(SHOP "trouble start down \"Down\" if=\"cache.up == 0\"\ntrouble story @1s\n"
                    "trouble goal served=\"orders.throughput > 0\" within=2s for=1s\n" START);
     tiny_press("F");
@@ -221,9 +210,8 @@ static void a_story_without_a_fault_or_a_trouble_offers_nothing(void **state)
     assert_string_not_equal(tiny_main_button(), "Fix it now");
 }
 
-static void undo_without_history_returns_to_the_earlier_fix_or_setting(void **state)
+static void undo_without_history_returns_to_the_earlier_fix_or_setting(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP, "x@0.1s start@0.2s x@0.3s @0.4s", "fixes");
     tiny_press("u");
     assert_stage(FIXES_KEPT);
@@ -233,9 +221,8 @@ static void undo_without_history_returns_to_the_earlier_fix_or_setting(void **st
 
 /* --- Positions -------------------------------------------------------------------------------- */
 
-static void a_link_opens_the_stage_that_its_moment_implies(void **state)
+static void a_link_opens_the_stage_that_its_moment_implies(void **)
 {
-    (void)state;
     static const struct {
         const char *arguments;
         enum fix_stage stage;
@@ -260,9 +247,8 @@ static void a_link_opens_the_stage_that_its_moment_implies(void **state)
     assert_has(tiny_parse_position(&position, experiment, FAULTS_23 " x@1s", "fixes"), "24");
 }
 
-static void a_run_decides_between_two_troubles(void **state)
+static void a_run_decides_between_two_troubles(void **)
 {
-    (void)state;
     struct explore_position position;
     open_plain(FIXABLE_SHOP
                "trouble start late \"Late\" if=\"orders.acked > 25\"\ntrouble story d@1s @3s\n"
@@ -274,9 +260,8 @@ static void a_run_decides_between_two_troubles(void **state)
         tiny_parse_position(&position, tiny.explore->experiment, "d@1s", "fixes"), "");
 }
 
-static void a_stage_ends_when_the_plan_no_longer_fits(void **state)
+static void a_stage_ends_when_the_plan_no_longer_fits(void **)
 {
-    (void)state;
     static const struct {
         const char *arguments;
         enum fix_stage before, after;
@@ -299,9 +284,8 @@ static void a_stage_ends_when_the_plan_no_longer_fits(void **state)
     "trouble measure orders.failed \"Failed\"\n"                                                   \
     "trouble measure orders.lost \"Lost\" red=\"orders.lost > 0\"\n"
 
-static void a_verdict_has_a_mark_and_a_color(void **state)
+static void a_verdict_has_a_mark_and_a_color(void **)
 {
-    (void)state;
     static const struct {
         const char *cell, *on_screen;
     } verdicts[] = {[FIX_ABSENT] = {"", UI_MUTED("")},
@@ -332,9 +316,8 @@ static void a_verdict_has_a_mark_and_a_color(void **state)
     assert_caption("Nobody came.");
 }
 
-static void a_fix_that_does_not_apply_says_so(void **state)
+static void a_fix_that_does_not_apply_says_so(void **)
 {
-    (void)state;
     tiny_open(FIXABLE_SHOP, "@0.5s", "fixes");
     assert_caption("These fixes are for a problem that the system does not have now.");
     open_plain(SHOP TINY_DISK TROUBLE "trouble fix log \"Log\" when=disk:aof start cache\n",

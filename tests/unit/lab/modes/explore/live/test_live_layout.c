@@ -4,7 +4,7 @@
 
 #include "tests/unit/fixtures/live_screen_checks.h"
 
-static void a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plots(void **state)
+static void a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plots(void **)
 {
     const struct panel panel = {.charts = {panel_make_status_chart(NULL, STATUS_LOST)},
                                 .chart_count = 1};
@@ -14,7 +14,6 @@ static void a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plot
         int rows, picture, cards, table;
     } cases[] = {{45, 8, 20, 10}, {35, 8, 10, 10}, {34, 8, 14, 5}, {27, 8, 7, 5},
                  {26, 4, 10, 5},  {23, 4, 7, 5},   {21, 4, 2, 5},  {17, 4, 2, 4}};
-    (void)state;
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct live_layout layout =
@@ -30,12 +29,11 @@ static void a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plot
 }
 
 /* test_explore_sizes makes the same checks at every stop of every tour, and after every fault. */
-static void every_timed_experiment_opens_with_gaps_and_uncovered_plots(void **state)
+static void every_timed_experiment_opens_with_gaps_and_uncovered_plots(void **)
 {
     static const int sizes[][2] = {{80, 24},  {80, 30},  {120, 30},
                                    {120, 40}, {200, 55}, {PHONE_COLUMNS, PHONE_ROWS}};
     glob_t files;
-    (void)state;
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/lessons/experiments/*.lab", 0, NULL, &files), 0);
 
     for (size_t file = 0; file < files.gl_pathc; file++) {
@@ -53,11 +51,10 @@ static void every_timed_experiment_opens_with_gaps_and_uncovered_plots(void **st
     globfree(&files);
 }
 
-static void a_selected_row_that_is_not_simulated_shows_only_the_reason(void **state)
+static void a_selected_row_that_is_not_simulated_shows_only_the_reason(void **)
 {
     static const char *const arguments[] = {"setup=apps", "wait=both", "@6s"};
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     assert_true(explore_open_from_request(
         &lab->model,
         &(struct explore_request){"replication", .arguments = arguments, .argument_count = 3}));

@@ -10,9 +10,8 @@ static void start_playing(const char *source, const char *plan, uint64_t from_ms
 
 /* --- The axis --------------------------------------------------------------------------------- */
 
-static void the_axis_covers_the_latest_story_and_its_result(void **state)
+static void the_axis_covers_the_latest_story_and_its_result(void **)
 {
-    (void)state;
     static const struct {
         const char *plan;
         uint64_t now_s, start_ms, end_ms;
@@ -36,9 +35,8 @@ static void the_axis_covers_the_latest_story_and_its_result(void **state)
     assert_int_equal(player_get_window(&player, 0).end_ns, 30 * SECOND_NS);
 }
 
-static void a_free_run_pauses_when_the_axis_is_full(void **state)
+static void a_free_run_pauses_when_the_axis_is_full(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x5\n", "d@1s", 0);
     assert_int_equal(player_find_full_axis_ns(&player), TIME_NEVER);
     seek_to(29800);
@@ -57,9 +55,8 @@ static void a_free_run_pauses_when_the_axis_is_full(void **state)
 
 /* --- Steps ------------------------------------------------------------------------------------ */
 
-static void the_clock_moves_in_ticks_and_carries_the_rest(void **state)
+static void the_clock_moves_in_ticks_and_carries_the_rest(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x1.5\n", "", 0);
     assert_int_equal(play_frames(1), 100);
     assert_int_equal(play_frames(1), 300);
@@ -76,17 +73,15 @@ static void the_clock_moves_in_ticks_and_carries_the_rest(void **state)
     assert_int_equal(play_frames(5), 750);
 }
 
-static void slow_motion_has_finer_steps(void **state)
+static void slow_motion_has_finer_steps(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x0.25\n", "", 0);
     assert_int_equal(play_frames(1), 25);
     assert_int_equal(player_round_time(&player, 1), MS_NS);
 }
 
-static void a_clip_takes_three_seconds_and_then_skips_to_the_result(void **state)
+static void a_clip_takes_three_seconds_and_then_skips_to_the_result(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST, "", 0);
     player.is_clip = true;
     player_advance_clock(&player, 100 * MS_NS);
@@ -97,9 +92,8 @@ static void a_clip_takes_three_seconds_and_then_skips_to_the_result(void **state
     assert_int_equal(play_frames(1), 2000);
 }
 
-static void a_sweep_takes_a_second_and_stops_at_its_time(void **state)
+static void a_sweep_takes_a_second_and_stops_at_its_time(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x2\n", "", 2000);
     player_sweep_to(&player, 6200 * MS_NS);
     assert_int_equal(play_frames(8), 6000);
@@ -109,9 +103,8 @@ static void a_sweep_takes_a_second_and_stops_at_its_time(void **state)
     assert_int_equal(play_frames(1), 6600);
 }
 
-static void a_heavy_system_halves_its_steps_until_they_are_fast_again(void **state)
+static void a_heavy_system_halves_its_steps_until_they_are_fast_again(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x8\n", "", 2000);
     player_advance_clock(&player, 100 * MS_NS);
     assert_true(player_advance_clock(&player, 250 * MS_NS)); /* The dots move every 125 ms. */
@@ -133,9 +126,8 @@ static void a_heavy_system_halves_its_steps_until_they_are_fast_again(void **sta
 /* --- Phases ----------------------------------------------------------------------------------- */
 
 /* The phase begins 300 ms after the crash, and ends 500 ms later. */
-static void each_phase_is_shown_for_a_second(void **state)
+static void each_phase_is_shown_for_a_second(void **)
 {
-    (void)state;
     start_playing(TINY_SHOP WITH_PHASE "speed x3\n", "x@600ms", 200);
     assert_int_equal(play_frames(2), 600);
     assert_int_equal(player.pace.outcome_ns, 0);
@@ -147,9 +139,8 @@ static void each_phase_is_shown_for_a_second(void **state)
     assert_int_equal(player.pace.outcome_ns, 2 * SECOND_NS);
 }
 
-static void only_ordinary_playback_holds_a_phase(void **state)
+static void only_ordinary_playback_holds_a_phase(void **)
 {
-    (void)state;
     start_playing(TINY_SHOP WITH_PHASE, "x@200ms", 200);
     play_frames(3);
     struct player others[] = {player, player, player, player, player};
@@ -169,17 +160,15 @@ static void only_ordinary_playback_holds_a_phase(void **state)
     assert_int_equal(play_frames(1), 2000);
 }
 
-static void a_held_phase_is_not_mistaken_for_a_heavy_system(void **state)
+static void a_held_phase_is_not_mistaken_for_a_heavy_system(void **)
 {
-    (void)state;
     start_playing(TINY_SHOP WITH_PHASE, "x@200ms", 200);
     assert_int_equal(play_frames(9), 400);
     assert_int_equal(player.pace.max_step_ns, 0);
 }
 
-static void playback_pauses_exactly_where_the_run_settles(void **state)
+static void playback_pauses_exactly_where_the_run_settles(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "moment 500ms\n", "d@0s", 1900);
     player_play(&player, PLAYER_PAUSE_WHEN_SETTLED);
     assert_int_equal(play_frames(1), 2000);
@@ -213,11 +202,10 @@ static int choose_speed(const struct moment *moment)
     assert_int_equal(choose_speed(&(struct moment){.settle_s = (settle),                           \
                                                    .fault_ms = (since_fault),                      \
                                                    .phase_ms = __VA_ARGS__}),                      \
-                     (int)((expected)*1000))
+                     (int)((expected) * 1000))
 
-static void a_phase_begins_slowly_unless_the_result_is_late(void **state)
+static void a_phase_begins_slowly_unless_the_result_is_late(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST "speed x7\n", "d@0s", 0);
     assert_speed(1, 59, 0, 0);
     assert_speed(2, 60, 0, 0);
@@ -233,9 +221,8 @@ static void a_phase_begins_slowly_unless_the_result_is_late(void **state)
     assert_speed(1, 1, 0, 0);
 }
 
-static void the_speed_then_brings_the_result_in_time(void **state)
+static void the_speed_then_brings_the_result_in_time(void **)
 {
-    (void)state;
     start_playing(IDLE_HOST, "d@0s", 0);
     assert_speed(5, 25, 1500, 1000); /* Five of 6.5 seconds remain. */
     assert_speed(10, 25, 1501, 1000);

@@ -13,9 +13,8 @@
 
 /* --- Samples ---------------------------------------------------------------------------------- */
 
-static void a_row_is_sampled_twice_a_second(void **state)
+static void a_row_is_sampled_twice_a_second(void **)
 {
-    (void)state;
     open_player(SHOP "plot capacity cache.keys \"Keys\" of=orders.sent\n"
                      "plot capacity orders.acked \"Orders\" of=70\n"
                      "plot capacity redis-1.cpu \"CPU\"\n"
@@ -51,9 +50,8 @@ static const char *describe_outages(uint64_t time_ms)
 
 #define BUSY_SHOP SHOP WITH_PAUSES "set orders rate=20/s connections=20\n"
 
-static void a_silence_after_a_fault_is_an_outage_unless_it_ends_soon(void **state)
+static void a_silence_after_a_fault_is_an_outage_unless_it_ends_soon(void **)
 {
-    (void)state;
     open_player(BUSY_SHOP, "b@1250ms");
     assert_string_equal(describe_outages(1500), "..x x");
     assert_string_equal(describe_outages(2000), ".... .");
@@ -61,16 +59,14 @@ static void a_silence_after_a_fault_is_an_outage_unless_it_ends_soon(void **stat
     assert_string_equal(describe_outages(2500), ".xx.. .");
 }
 
-static void an_outage_of_one_sample_stays_marked(void **state)
+static void an_outage_of_one_sample_stays_marked(void **)
 {
-    (void)state;
     open_player(BUSY_SHOP, "x@700ms r@1100ms");
     assert_string_equal(describe_outages(2000), ".x.. .");
 }
 
-static void a_short_silence_without_a_recent_fault_is_no_outage(void **state)
+static void a_short_silence_without_a_recent_fault_is_no_outage(void **)
 {
-    (void)state;
     open_player(BUSY_SHOP "at 250ms pause cache for 300ms\nat 1750ms pause cache for 300ms\n",
                 "d@1s");
     assert_string_equal(describe_outages(500), ". .");
@@ -105,36 +101,32 @@ static const char *describe_phases(const char *source, const char *plan, uint64_
 }
 
 /* In these runs, Redis becomes ready before the first tick, at 100 ms. */
-static void phases_begin_on_ticks_that_count_from_the_fault(void **state)
+static void phases_begin_on_ticks_that_count_from_the_fault(void **)
 {
-    (void)state;
     assert_string_equal(describe_phases(SHOP WITH_PHASE, "x@1010ms", 3100),
                         "100, 1010, 1310 phase, 1810, 3010 concluded settled");
     assert_string_equal(describe_phases(SHOP "moment 500ms\nsettle 750ms\n", "d@1s", 2000),
                         "100, 1000, 1500 concluded, 1750 concluded settled");
 }
 
-static void an_until_line_ends_each_fault_early(void **state)
+static void an_until_line_ends_each_fault_early(void **)
 {
-    (void)state;
     assert_string_equal(describe_phases(SHOP "until \"orders.acked >= 3\"\n", "d@1s", 1200),
                         "50, 300 concluded settled, 1000, 1050 concluded settled");
 }
 
 #define RECOVERING_SHOP SHOP WITH_PAUSES "moment recovery\nsettle 3s\n"
 
-static void recovery_concludes_after_a_calm_second_and_a_half(void **state)
+static void recovery_concludes_after_a_calm_second_and_a_half(void **)
 {
-    (void)state;
     assert_string_equal(describe_phases(RECOVERING_SHOP, "p@200ms", 3000),
                         "100, 200, 1200, 1300 recovered, 2700 recovered concluded");
     assert_string_equal(describe_phases(RECOVERING_SHOP, "d@200ms", 3200),
                         "100, 200, 3200 concluded settled");
 }
 
-static void recovery_waits_for_a_phase_and_for_delayed_commands(void **state)
+static void recovery_waits_for_a_phase_and_for_delayed_commands(void **)
 {
-    (void)state;
     assert_string_equal(describe_phases(RECOVERING_SHOP "phase if=\"orders.sent < 30\" \"Wait.\"\n",
                                         "p@200ms", 3000),
                         "200 phase, 3000 recovered concluded");
@@ -146,9 +138,8 @@ static void recovery_waits_for_a_phase_and_for_delayed_commands(void **state)
         "100, 200, 1200, 1300 recovered, 3000 recovered concluded, 3400");
 }
 
-static void a_repair_and_failed_requests_count_as_impact(void **state)
+static void a_repair_and_failed_requests_count_as_impact(void **)
 {
-    (void)state;
     assert_string_equal(describe_phases(RECOVERING_SHOP "phase if=\"orders.sent < 6\" \"Wait.\"\n",
                                         "d@200ms r@300ms", 2000),
                         "200 phase, 300 phase, 600, 2000 concluded");
@@ -157,9 +148,8 @@ static void a_repair_and_failed_requests_count_as_impact(void **state)
     assert_int_equal(player.rows[0]->outcome.last_impact_ns, 1900 * MS_NS);
 }
 
-static void a_settled_condition_lapses_for_good(void **state)
+static void a_settled_condition_lapses_for_good(void **)
 {
-    (void)state;
     open_player(SHOP "settle 1s\nheadline after=d if=\"orders.sent != 20\" if=\"orders.sent > 50\" "
                      "if=\"orders.sent > 0\" \"Done.\"\n",
                 "d@0s");
@@ -173,16 +163,14 @@ static void a_settled_condition_lapses_for_good(void **state)
     assert_false(seek_to(900)->shown_outcome.is_settled);
 }
 
-static void the_shown_phase_is_current_between_ticks(void **state)
+static void the_shown_phase_is_current_between_ticks(void **)
 {
-    (void)state;
     open_player(SHOP WITH_PHASE, "x@200ms");
     assert_non_null(seek_to(460)->shown_outcome.phase);
 }
 
-static void a_delayed_command_may_fail_only_after_a_second_fault(void **state)
+static void a_delayed_command_may_fail_only_after_a_second_fault(void **)
 {
-    (void)state;
     open_player(SHOP "action t \"Twice\" kill cache && after 200ms pause cache\n",
                 "t@100ms d@200ms");
     assert_null(seek_to(500)->shown.result.error.id);
@@ -195,9 +183,8 @@ static void a_delayed_command_may_fail_only_after_a_second_fault(void **state)
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-static void a_row_keeps_running_while_its_past_is_the_same(void **state)
+static void a_row_keeps_running_while_its_past_is_the_same(void **)
 {
-    (void)state;
     static const struct {
         const char *plan;
         bool is_kept;
@@ -224,9 +211,8 @@ static void a_row_keeps_running_while_its_past_is_the_same(void **state)
     }
 }
 
-static void selecting_another_row_changes_the_picture_at_once(void **state)
+static void selecting_another_row_changes_the_picture_at_once(void **)
 {
-    (void)state;
     enum { CRASH = 1, SLOW_DISK = 2, LATEST = 1 << EXPERIMENT_REPAIR };
     open_player(SHOP, "d@100ms | x@100ms | d@100ms | disk=aof");
     const struct live_row *slow = seek_to(300), *crashed = player.rows[1];
@@ -245,9 +231,8 @@ static void selecting_another_row_changes_the_picture_at_once(void **state)
     assert_int_equal(player.available.repairs, 0);
 }
 
-static void the_picture_does_not_run_ahead_of_the_figures(void **state)
+static void the_picture_does_not_run_ahead_of_the_figures(void **)
 {
-    (void)state;
     open_player(IDLE_HOST, "");
     seek_to(300);
     player_seek(&player, SECOND_NS);
@@ -256,9 +241,8 @@ static void the_picture_does_not_run_ahead_of_the_figures(void **state)
     assert_int_equal(player.snapshot->current.now_ns, 300 * MS_NS);
 }
 
-static void a_row_that_cannot_run_does_not_hold_up_the_others(void **state)
+static void a_row_that_cannot_run_does_not_hold_up_the_others(void **)
 {
-    (void)state;
     open_player(SHOP WITH_BROKEN WITH_RATE, "| build=bad");
     seek_to(300);
     assert_true(player_shows_all_rows(&player));
@@ -269,9 +253,8 @@ static void a_row_that_cannot_run_does_not_hold_up_the_others(void **state)
     assert_null(player_find_row(&player, &plans[1]));
 }
 
-static void a_file_can_announce_an_outcome_without_a_fault(void **state)
+static void a_file_can_announce_an_outcome_without_a_fault(void **)
 {
-    (void)state;
     static const struct {
         const char *source;
         bool has_outcome;
@@ -294,9 +277,8 @@ static void a_file_can_announce_an_outcome_without_a_fault(void **state)
     assert_false(player_awaits_result(&player) || player_has_ended(&player));
 }
 
-static void a_row_continues_when_a_future_fault_is_dropped(void **state)
+static void a_row_continues_when_a_future_fault_is_dropped(void **)
 {
-    (void)state;
     open_player(IDLE_HOST, "d@1s | mode=b");
     seek_to(300);
     set_plans("");
@@ -305,18 +287,16 @@ static void a_row_continues_when_a_future_fault_is_dropped(void **state)
     assert_false(seek_to(300)->shown_outcome.is_settled);
 }
 
-static void a_restart_forgets_an_event_since_the_last_tick(void **state)
+static void a_restart_forgets_an_event_since_the_last_tick(void **)
 {
-    (void)state;
     open_player(SHOP, "");
     assert_true(seek_to(90)->has_milestone);
     live_row_restart(player.rows[0]);
     assert_false(player.rows[0]->has_milestone);
 }
 
-static void a_row_that_is_behind_supplies_neither_figures_nor_the_picture(void **state)
+static void a_row_that_is_behind_supplies_neither_figures_nor_the_picture(void **)
 {
-    (void)state;
     open_player(IDLE_HOST, "| mode=b");
     seek_to(100);
     player_seek(&player, 200 * MS_NS);
@@ -330,9 +310,8 @@ static void a_row_that_is_behind_supplies_neither_figures_nor_the_picture(void *
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
-static void a_result_is_awaited_until_the_last_fault_has_concluded(void **state)
+static void a_result_is_awaited_until_the_last_fault_has_concluded(void **)
 {
-    (void)state;
     open_player(IDLE_HOST "moment 500ms\n", "d@0s d@1s");
     seek_to(900);
     assert_true(player_awaits_result(&player));
@@ -351,9 +330,8 @@ static void a_result_is_awaited_until_the_last_fault_has_concluded(void **state)
     assert_false(player_awaits_result(&player));
 }
 
-static void a_skip_ends_at_the_conclusion_or_at_the_pause(void **state)
+static void a_skip_ends_at_the_conclusion_or_at_the_pause(void **)
 {
-    (void)state;
     static const uint64_t cases[][2] = {
         {TIME_NEVER, 3500}, {PLAYER_PAUSE_WHEN_SETTLED, 5000}, {4 * SECOND_NS, 4000}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -371,9 +349,8 @@ static void a_skip_ends_at_the_conclusion_or_at_the_pause(void **state)
     assert_false(player.is_auto_paused);
 }
 
-static void a_skip_stops_at_an_early_ending_but_a_seek_does_not(void **state)
+static void a_skip_stops_at_an_early_ending_but_a_seek_does_not(void **)
 {
-    (void)state;
     open_player(SHOP "until \"orders.acked >= 3\"\n", "");
     player_play(&player, PLAYER_PAUSE_WHEN_SETTLED);
     player_skip_to_result(&player);
@@ -387,9 +364,8 @@ static void a_skip_stops_at_an_early_ending_but_a_seek_does_not(void **state)
     assert_false(player.is_skipping);
 }
 
-static void a_slow_jump_shows_the_selected_row_first(void **state)
+static void a_slow_jump_shows_the_selected_row_first(void **)
 {
-    (void)state;
     for (uint64_t late_ns = 0; late_ns < 2; late_ns++) {
         open_player(IDLE_HOST, "| mode=b");
         player_seek(&player, 30 * SECOND_NS);
@@ -403,9 +379,8 @@ static void a_slow_jump_shows_the_selected_row_first(void **state)
     }
 }
 
-static void a_very_slow_jump_shows_its_progress(void **state)
+static void a_very_slow_jump_shows_its_progress(void **)
 {
-    (void)state;
     open_player(IDLE_HOST "settle 9s\n", "");
     player_seek(&player, 9 * SECOND_NS);
     player_advance_clock(&player, SECOND_NS);
@@ -420,9 +395,8 @@ static void a_very_slow_jump_shows_its_progress(void **state)
     }
 }
 
-static void a_lagging_row_catches_up_at_three_times_the_speed(void **state)
+static void a_lagging_row_catches_up_at_three_times_the_speed(void **)
 {
-    (void)state;
     open_player(IDLE_HOST "settle 9s\n", "| mode=b");
     player_seek(&player, 5 * SECOND_NS);
     player_play(&player, TIME_NEVER);
@@ -437,9 +411,8 @@ static void a_lagging_row_catches_up_at_three_times_the_speed(void **state)
     }
 }
 
-static void a_slice_of_a_busy_system_ends_between_ticks(void **state)
+static void a_slice_of_a_busy_system_ends_between_ticks(void **)
 {
-    (void)state;
     open_player(SHOP "set orders rate=20000/s\n", "");
     player_seek(&player, SECOND_NS);
     player_advance_clock(&player, SECOND_NS);
@@ -453,9 +426,8 @@ static void a_slice_of_a_busy_system_ends_between_ticks(void **state)
 
 /* --- Memory ----------------------------------------------------------------------------------- */
 
-static void a_run_ends_where_its_rows_fill_the_memory(void **state)
+static void a_run_ends_where_its_rows_fill_the_memory(void **)
 {
-    (void)state;
     open_player(IDLE_HOST, "| mode=b");
     seek_to(2000);
     assert_int_equal(player.max_bytes, UINT64_C(4) << 30);
@@ -470,9 +442,8 @@ static void a_run_ends_where_its_rows_fill_the_memory(void **state)
     assert_false(player_has_ended(&player));
 }
 
-static void a_run_far_beyond_the_memory_starts_again_and_ends_earlier(void **state)
+static void a_run_far_beyond_the_memory_starts_again_and_ends_earlier(void **)
 {
-    (void)state;
     open_player(IDLE_HOST, "| mode=b");
     seek_to(5000);
     player.max_bytes = 1;
@@ -484,9 +455,8 @@ static void a_run_far_beyond_the_memory_starts_again_and_ends_earlier(void **sta
     assert_int_equal(player.shown_ns, SECOND_NS);
 }
 
-static void a_failed_allocation_shortens_the_run(void **state)
+static void a_failed_allocation_shortens_the_run(void **)
 {
-    (void)state;
     const struct error_code *const errors[] = {ERROR_NO_MEMORY, ERROR_PAGE_MEMORY};
     for (size_t i = 0; i < 2; i++) {
         open_player(IDLE_HOST, "");
@@ -498,9 +468,8 @@ static void a_failed_allocation_shortens_the_run(void **state)
 }
 
 /* The allocator's caches fill up during the first rounds. */
-static void replaced_and_closed_rows_return_their_memory(void **state)
+static void replaced_and_closed_rows_return_their_memory(void **)
 {
-    (void)state;
 #ifdef __GLIBC__
     size_t used_bytes[8];
     for (int i = 0; i < 8; i++) {

@@ -72,9 +72,8 @@ static const char *describe_charts(const char *source)
     return tiny.text;
 }
 
-static void the_last_plot_line_that_applies_replaces_a_chart(void **state)
+static void the_last_plot_line_that_applies_replaces_a_chart(void **)
 {
-    (void)state;
     assert_string_equal(describe_charts(SHOP "plot capacity none\nplot lost none when=disk:aof\n"),
                         "Lost spikes, p99 latency, none");
     assert_string_equal(describe_charts(SHOP NO_CHARTS
@@ -90,9 +89,8 @@ static struct panel_sample read_sample(int chart, uint32_t index)
     return panel.runs[0].read(panel.runs, &panel.charts[chart], index);
 }
 
-static void a_chart_reads_its_metric_and_takes_the_unit_from_any_row(void **state)
+static void a_chart_reads_its_metric_and_takes_the_unit_from_any_row(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_SPARE
               "plot lost spare.used_memory \"Memory\"\nplot capacity orders.sent \"Sent\" of=70\n",
               "x@600ms @700ms", "spare");
@@ -117,9 +115,8 @@ static void a_chart_reads_its_metric_and_takes_the_unit_from_any_row(void **stat
     assert_int_equal(panel.speed, 0);
 }
 
-static void writes_are_at_risk_only_while_the_system_is_up(void **state)
+static void writes_are_at_risk_only_while_the_system_is_up(void **)
 {
-    (void)state;
     tiny_open(SHOP AT_RISK, "x@1200ms @2s");
     assert_int_equal(live_chart_find_max_at_risk(tiny.explore), 10);
     tiny_send_key("R");
@@ -141,9 +138,8 @@ static const char *describe_events(void)
     return tiny.text;
 }
 
-static void the_timeline_has_the_faults_that_have_happened(void **state)
+static void the_timeline_has_the_faults_that_have_happened(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_SPARE WITH_LOAD, "high@0s x@0s r@100ms z@200ms r@300ms usual@400ms x@1s");
     tiny_seek(500);
     assert_string_equal(
@@ -151,9 +147,8 @@ static void the_timeline_has_the_faults_that_have_happened(void **state)
         "fault: Crash, change: Usual load, change: Kill the spare (skipped), repair: Repair");
 }
 
-static void a_fix_is_marked_once_it_is_chosen(void **state)
+static void a_fix_is_marked_once_it_is_chosen(void **)
 {
-    (void)state;
     tiny_open(SHOP "plot lost orders.lost \"A\"\nplot capacity orders.sent \"B\"\n" TROUBLE
                    "trouble chart capacity\n",
               "x@100ms start@200ms x@300ms @400ms", "fixes");
@@ -167,16 +162,14 @@ static void a_fix_is_marked_once_it_is_chosen(void **state)
     assert_has(describe_events(), "fix: Do nothing, fix: Your fix");
 }
 
-static void an_earlier_choice_to_wait_stays_marked_during_the_next_choice(void **state)
+static void an_earlier_choice_to_wait_stays_marked_during_the_next_choice(void **)
 {
-    (void)state;
     tiny_open(SHOP TROUBLE, "x@100ms nothing@200ms @2300ms", "fixes");
     assert_string_equal(describe_events(), "fix: Do nothing, fault: Crash");
 }
 
-static void snapshots_are_marked_only_beside_writes_at_risk(void **state)
+static void snapshots_are_marked_only_beside_writes_at_risk(void **)
 {
-    (void)state;
     tiny_open(SHOP "set cache save=\"1 1\"\nat-risk cache.at_risk_power when=disk:aof\n",
               "@2500ms");
     assert_string_equal(describe_events(), "");
@@ -196,9 +189,8 @@ static void draw_tabs(enum size size, int columns, int rows)
                       (struct rect){area.row + (size == PHONE), 1, rows, columns});
 }
 
-static void tabs_shrink_their_gaps_and_then_scroll(void **state)
+static void tabs_shrink_their_gaps_and_then_scroll(void **)
 {
-    (void)state;
     tiny_open(TINY_WORLD
               "control log \"Log\"\nvalue off \"Off\" real=\"appendonly no\"\n" TINY_DISK WITH_SIZE
                   ONE_ROW TINY_LOST,
@@ -221,9 +213,8 @@ static void tabs_shrink_their_gaps_and_then_scroll(void **state)
     assert_sheet("live-tabs");
 }
 
-static void a_trouble_adds_a_button_or_replaces_the_tabs(void **state)
+static void a_trouble_adds_a_button_or_replaces_the_tabs(void **)
 {
-    (void)state;
     tiny_open(SHOP TROUBLE, "x@100ms @200ms");
     draw_tabs(USUAL, 30, 1);
     draw_tabs(PHONE, PHONE, 1);
@@ -243,9 +234,8 @@ static void draw_table(enum size size)
                        take_area(size, explore_count_table_rows(tiny.model, &sheet, false)));
 }
 
-static void a_row_says_why_it_has_no_figures(void **state)
+static void a_row_says_why_it_has_no_figures(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_BROKEN "value old \"An unlisted and very long label\" unlisted\n"
                                "typed 1..9 set orders rate={}/s\n",
               .compared = "build");
@@ -260,9 +250,8 @@ static void a_row_says_why_it_has_no_figures(void **state)
     assert_sheet("live-table-states");
 }
 
-static void a_row_marks_a_fault_that_only_it_has_skipped(void **state)
+static void a_row_marks_a_fault_that_only_it_has_skipped(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_SPARE, "z@1s r@2s @2s", "spare");
     draw_table(USUAL);
     tiny_press("Down");
@@ -273,9 +262,8 @@ static void a_row_marks_a_fault_that_only_it_has_skipped(void **state)
     assert_sheet("live-table-skipped");
 }
 
-static void a_table_of_fixes_has_a_title_and_verdicts(void **state)
+static void a_table_of_fixes_has_a_title_and_verdicts(void **)
 {
-    (void)state;
     tiny_open(SHOP TROUBLE, .compared = "fixes");
     draw_table(USUAL);
     draw_table(PHONE);
@@ -287,9 +275,8 @@ static void a_table_of_fixes_has_a_title_and_verdicts(void **state)
     assert_sheet("live-table-fixes");
 }
 
-static void a_bar_is_red_if_its_metric_is_harmful_or_its_figure_is_red(void **state)
+static void a_bar_is_red_if_its_metric_is_harmful_or_its_figure_is_red(void **)
 {
-    (void)state;
     static const char source[] = CLIP_SITE
         "measure visitor.failed \"Failed\"\n"
         "measure visitor.sent \"Sent\" red=\"visitor.sent > 0\" blank=\"visitor.acked == 1\"\n";
@@ -309,9 +296,8 @@ static const char *format_caption(int columns, bool is_phone)
     return tiny.text;
 }
 
-static void the_detail_has_its_own_line_if_the_caption_stays_low(void **state)
+static void the_detail_has_its_own_line_if_the_caption_stays_low(void **)
 {
-    (void)state;
     tiny_open(SHOP "headline when=disk:aof \"Safe.\"\nheadline \"All is well. For now.\"\n",
               .skips_first_frame = true);
     assert_memory_equal(format_caption(12, false), UI_MUTED(""), 2);
@@ -324,16 +310,14 @@ static void the_detail_has_its_own_line_if_the_caption_stays_low(void **state)
     assert_string_equal(format_caption(12, false), UI_STRONG("Safe."));
 }
 
-static void the_charts_fill_a_wide_screen_but_the_picture_is_centered(void **state)
+static void the_charts_fill_a_wide_screen_but_the_picture_is_centered(void **)
 {
-    (void)state;
     tiny_open(SHOP, "x@2s @3s", .columns = 140, .rows = 40);
     tiny_assert_screen("live-140x40");
 }
 
-static void a_phone_has_one_button_and_a_menu(void **state)
+static void a_phone_has_one_button_and_a_menu(void **)
 {
-    (void)state;
     tiny_open(SHOP, "x@2s @3s", .language = LANGUAGE_KO, .columns = 40, .rows = 33);
     tiny_assert_screen("live-40x33-ko");
 }
@@ -351,9 +335,8 @@ static bool preview_shows(const char *text)
     return is_shown;
 }
 
-static void a_preview_has_only_the_picture_or_the_requests(void **state)
+static void a_preview_has_only_the_picture_or_the_requests(void **)
 {
-    (void)state;
     tiny_open(SHOP, .skips_first_frame = true);
     assert_false(preview_shows("Redis"));
     view_render(tiny.model, &tiny.lab->canvas);
@@ -364,9 +347,8 @@ static void a_preview_has_only_the_picture_or_the_requests(void **state)
     assert_true(preview_shows("SELECT"));
 }
 
-static void the_buttons_make_way_for_a_typed_number(void **state)
+static void the_buttons_make_way_for_a_typed_number(void **)
 {
-    (void)state;
     tiny_open(SHOP WITH_RATE, .compared = "rate");
     assert_shows(tiny.lab, "Enter  Crash");
     tiny_press("Down");
@@ -374,9 +356,8 @@ static void the_buttons_make_way_for_a_typed_number(void **state)
     assert_hides(tiny.lab, "Enter  Crash");
 }
 
-static void the_only_chart_that_fits_is_the_worst_one(void **state)
+static void the_only_chart_that_fits_is_the_worst_one(void **)
 {
-    (void)state;
     tiny_open(SHOP, "@500ms");
     explore_make_panel(&panel, tiny.model);
     assert_int_equal(panel_get_main_chart(&panel), 2);

@@ -43,9 +43,8 @@ static void assert_order_counts_of_rows(const char *name, const struct expected_
     close_lab(lab);
 }
 
-static void a_java_lock_must_cover_the_commit_and_every_server(void **state)
+static void a_java_lock_must_cover_the_commit_and_every_server(void **)
 {
-    (void)state;
     static const struct expected_row rows[] = {{"outside", "servers", "one", 2, 0},
                                                {"inside", "servers", "one", 38, 12},
                                                {"outside", "servers", "two", 504, 280},
@@ -54,9 +53,8 @@ static void a_java_lock_must_cover_the_commit_and_every_server(void **state)
     assert_order_counts_of_rows("coupons", rows, sizeof rows / sizeof *rows);
 }
 
-static void only_the_database_stops_a_holder_that_lost_its_lock(void **state)
+static void only_the_database_stops_a_holder_that_lost_its_lock(void **)
 {
-    (void)state;
     static const struct expected_row rows[] = {
         {"redis", "fault", "crash", 17, 0},     {"redis", "fault", "pause", 118, 48},
         {"redis", "fault", "failover", 94, 42}, {"version", "fault", "pause", 428, 0},
@@ -64,9 +62,8 @@ static void only_the_database_stops_a_holder_that_lost_its_lock(void **state)
     assert_order_counts_of_rows("redis-lock", rows, sizeof rows / sizeof *rows);
 }
 
-static void only_an_idempotency_key_at_the_card_company_survives_a_crash(void **state)
+static void only_an_idempotency_key_at_the_card_company_survives_a_crash(void **)
 {
-    (void)state;
     static const struct expected_row rows[] = {{"check", "fault", "none", 35, 34},
                                                {"unique", "fault", "none", 5, 0},
                                                {"lock", "fault", "crash", 11, 1},

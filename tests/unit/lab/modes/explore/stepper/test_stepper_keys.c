@@ -24,10 +24,9 @@ static const struct order_counts *wait_for_counts(struct lab *lab, int row)
     return &stepper_find_row(explore_get_state(&lab->model), row)->counts;
 }
 
-static void a_blocked_line_is_labeled_and_undo_reverts_one_move(void **state)
+static void a_blocked_line_is_labeled_and_undo_reverts_one_move(void **)
 {
     struct lab *lab = open_experiment_text(TWO_VERSIONS, 80, 24);
-    (void)state;
     type(lab, "aaabbb");
     assert_shows(lab, "waits for A");
     type(lab, "b");
@@ -46,11 +45,10 @@ static void a_blocked_line_is_labeled_and_undo_reverts_one_move(void **state)
     close_lab(lab);
 }
 
-static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution(void **state)
+static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct explore *explore = explore_get_state(&lab->model);
-    (void)state;
     page_open_lesson(lab, 19);
     while (!stepper_has_challenge(explore)) {
         wait_for_result(lab);
@@ -70,11 +68,10 @@ static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution
     close_lab(lab);
 }
 
-static void an_edit_becomes_a_row_that_the_search_evaluates(void **state)
+static void an_edit_becomes_a_row_that_the_search_evaluates(void **)
 {
     struct lab *lab = open_experiment_text(TWO_VERSIONS, 120, 40);
     const struct explore *explore = explore_get_state(&lab->model);
-    (void)state;
     press(lab, KEY_CODE_DOWN);
     assert_int_equal(wait_for_counts(lab, 1)->violations, 0);
     type(lab, "e");
@@ -94,11 +91,10 @@ static void an_edit_becomes_a_row_that_the_search_evaluates(void **state)
     close_lab(lab);
 }
 
-static void a_link_opens_the_same_code_and_order(void **state)
+static void a_link_opens_the_same_code_and_order(void **)
 {
     static const char link[] = "#explore=coupons,code=share,order=AABBAB";
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    (void)state;
     assert_true(open_link(lab, link));
     wait_for_result(lab);
     assert_string_equal(get_run(lab)->order, "aabbab");
@@ -111,9 +107,8 @@ static void a_link_opens_the_same_code_and_order(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_a_large_target_for_each_move_and_row(void **state)
+static void a_phone_has_a_large_target_for_each_move_and_row(void **)
 {
-    (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_experiment_text(TWO_VERSIONS, PHONE_COLUMNS, PHONE_ROWS);
         model_set_language(&lab->model, (enum language)language);

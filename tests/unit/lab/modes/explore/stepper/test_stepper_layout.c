@@ -51,17 +51,15 @@ static void fill_five_rows(void)
     race_fail_search(race_set_counts(4, 1, 0, 0));
 }
 
-static void a_terminal_shows_both_requests_above_the_table(void **state)
+static void a_terminal_shows_both_requests_above_the_table(void **)
 {
-    (void)state;
     race_open(FIVE_ROWS RACE_CRASH, "code=locked order=AABB");
     fill_five_rows();
     tiny_assert_screen("stepper-80x24");
 }
 
-static void a_large_screen_has_the_shared_data_in_the_middle(void **state)
+static void a_large_screen_has_the_shared_data_in_the_middle(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS "measure t.rows \"rows\"\n", "order=ABAB", .columns = 120, .rows = 40,
               .language = LANGUAGE_KO);
     race_set_counts(0, 6, 4, 0);
@@ -71,9 +69,8 @@ static void a_large_screen_has_the_shared_data_in_the_middle(void **state)
     assert_int_equal(tiny_find_style("1 · stock 98"), STYLE_GOOD);
 }
 
-static void a_phone_shows_either_the_requests_or_the_table(void **state)
+static void a_phone_shows_either_the_requests_or_the_table(void **)
 {
-    (void)state;
     race_open(FIVE_ROWS RACE_CRASH, "code=locked order=AAA", .columns = 44, .rows = 32);
     fill_five_rows();
     tiny_assert_screen("stepper-44x32");
@@ -95,9 +92,8 @@ static void a_phone_shows_either_the_requests_or_the_table(void **state)
     assert_shows(tiny.lab, "● Broken");
 }
 
-static void on_a_phone_a_possible_move_replaces_the_main_button(void **state)
+static void on_a_phone_a_possible_move_replaces_the_main_button(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("work 1ms; lock m in redis lease=1s; unlock m") RACE_SECOND_TAB
               "action z \"Restart\" set redis appendonly=yes\n",
               .columns = 44, .rows = 30);
@@ -119,9 +115,8 @@ static void on_a_phone_a_possible_move_replaces_the_main_button(void **state)
     assert_shows(tiny.lab, "Try: On");
 }
 
-static void a_short_terminal_gives_up_gaps_and_then_rows(void **state)
+static void a_short_terminal_gives_up_gaps_and_then_rows(void **)
 {
-    (void)state;
     race_open(FIVE_ROWS, "code=eight", .rows = 30);
     assert_string_equal(outline(stepper_draw, 25), "YI.Acdefghij.R.C.EPALEB.E");
     assert_string_equal(outline(stepper_draw, 24), "YI.Acdefghij.R.C.EPALEBE");
@@ -134,9 +129,8 @@ static void a_short_terminal_gives_up_gaps_and_then_rows(void **state)
     assert_int_equal(tiny_find_style("The search"), STYLE_WARN);
 }
 
-static void a_challenge_has_only_the_requests(void **state)
+static void a_challenge_has_only_the_requests(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_TOUR, .starts_tour = true);
     tiny_send_keys("Enter");
     assert_string_equal(outline(stepper_draw, 14), "C..sAnU.R....h");
@@ -148,9 +142,8 @@ static void a_challenge_has_only_the_requests(void **state)
     assert_string_equal(outline(stepper_draw, 14), "YI.trnU.R.ET.e");
 }
 
-static void the_table_stays_beside_the_editor(void **state)
+static void the_table_stays_beside_the_editor(void **)
 {
-    (void)state;
     race_open(FIVE_ROWS);
     tiny_send_keys("e");
     assert_int_equal(tiny_find_row("↓3"), 20);
@@ -162,9 +155,8 @@ static void the_table_stays_beside_the_editor(void **state)
     assert_int_equal(tiny_find_row("Edit the code"), 6);
 }
 
-static void a_box_scrolls_to_keep_the_next_line_in_its_middle(void **state)
+static void a_box_scrolls_to_keep_the_next_line_in_its_middle(void **)
 {
-    (void)state;
     race_open(RACE_TWICE(EIGHT_LINES));
     race_play("aaa");
     assert_string_equal(outline(draw_requests, 5), "refg.");
@@ -173,9 +165,8 @@ static void a_box_scrolls_to_keep_the_next_line_in_its_middle(void **state)
     assert_string_equal(outline(draw_requests, 5), "rhijf");
 }
 
-static void stacked_boxes_share_the_rows(void **state)
+static void stacked_boxes_share_the_rows(void **)
 {
-    (void)state;
     race_open(RACE_OF(EIGHT_LINES, "select t 1"), .columns = 44, .rows = 30);
     assert_int_equal(stepper_measure_requests_height(tiny.model, &tiny.lab->canvas, 59),
                      1 + 10 + 3);
@@ -188,9 +179,8 @@ static void stacked_boxes_share_the_rows(void **state)
     assert_string_equal(outline(draw_requests, 2), "..");
 }
 
-static void the_middle_box_needs_room_and_short_names(void **state)
+static void the_middle_box_needs_room_and_short_names(void **)
 {
-    (void)state;
     race_open(RACE_OF("get redis abcdefghij; get redis b", "get redis c"), .columns = 120,
               .rows = 40);
     assert_int_equal(stepper_measure_requests_height(tiny.model, &tiny.lab->canvas, 96), 2 + 2 * 3);
@@ -206,9 +196,8 @@ static void the_middle_box_needs_room_and_short_names(void **state)
     assert_shows(tiny.lab, "╮  ╭");
 }
 
-static void sql_wraps_before_a_clause_and_leaves_room_for_its_result(void **state)
+static void sql_wraps_before_a_clause_and_leaves_room_for_its_result(void **)
 {
-    (void)state;
     race_open(RACE_OF("n = select t 1; if n > 10 abcdefghijklmnop = n + 1000000", "return"));
     race_play("a");
     assert_text_has(format(draw_requests, 37, 12), "n = SELECT value FROM t  n = 100│");
@@ -220,9 +209,8 @@ static void sql_wraps_before_a_clause_and_leaves_room_for_its_result(void **stat
     assert_text_has(tiny.text, "│     abcdefghijklm│\n│     nop");
 }
 
-static void dots_move_closer_and_then_stand_for_several_orders(void **state)
+static void dots_move_closer_and_then_stand_for_several_orders(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN);
     /* In 47 columns, 10 are left for the dots. */
     race_set_counts(0, 5, 1, 0);
@@ -243,9 +231,8 @@ static void dots_move_closer_and_then_stand_for_several_orders(void **state)
     assert_hides(tiny.lab, "Incomplete");
 }
 
-static void a_phone_keeps_its_buttons_at_the_bottom(void **state)
+static void a_phone_keeps_its_buttons_at_the_bottom(void **)
 {
-    (void)state;
     race_open(FIVE_ROWS, .columns = 44, .rows = 40);
     assert_int_equal(tiny_find_row("Run A's line"), 35);
     assert_int_equal(tiny_find_row("Try: Atomic"), 38);
@@ -257,9 +244,8 @@ static void a_phone_keeps_its_buttons_at_the_bottom(void **state)
     assert_string_equal(outline(stepper_draw, 17), "YnI.Acd.rc..R..T.");
 }
 
-static void each_button_is_as_wide_as_the_box_of_its_request(void **state)
+static void each_button_is_as_wide_as_the_box_of_its_request(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN, .columns = 120, .rows = 40);
     const int row = tiny_find_row("Run A's next line"), corner = tiny_find_column("╮");
     page_click(tiny.lab, row, corner + 1);
@@ -269,9 +255,8 @@ static void each_button_is_as_wide_as_the_box_of_its_request(void **state)
     assert_hides(tiny.lab, "another row");
 }
 
-static void only_a_line_with_a_result_or_a_condition_leaves_room_for_it(void **state)
+static void only_a_line_with_a_result_or_a_condition_leaves_room_for_it(void **)
 {
-    (void)state;
     race_open(RACE_OF("commit_count = 1; if 1 == 2 return", "begin; update t 1 = 1; commit"));
     assert_text_has(format(draw_requests, 29, 16), "if (1 == 2) return ");
     assert_text_lacks(format(draw_requests, 28, 16), "if (1 == 2) return");

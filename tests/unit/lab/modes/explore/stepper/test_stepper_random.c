@@ -132,10 +132,9 @@ static void assert_table_counts(struct lab *lab, const struct found_order *found
                                          totals[ORDER_DEADLOCK] + totals[ORDER_INCONCLUSIVE]);
 }
 
-static void the_search_and_the_keys_agree(void **state)
+static void the_search_and_the_keys_agree(void **)
 {
     static struct found_order found[MAX_FOUND];
-    (void)state;
     for (unsigned seed = first_seed; seed < first_seed + world_count; seed++) {
         struct dice rng = {seed};
         char text[2048] = "";

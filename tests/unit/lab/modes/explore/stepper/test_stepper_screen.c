@@ -13,9 +13,8 @@ static bool is_on_screen(struct lab *lab, int rows, const char *text)
     return false;
 }
 
-static void a_refused_set_and_a_taken_return_show_their_result(void **state)
+static void a_refused_set_and_a_taken_return_show_their_result(void **)
 {
-    (void)state;
     struct race_file *file = open_race_file(
         RACE_WORLD("mysql") "route a \"set redis x = 1\"\n"
                             "route b \"set redis x = 2 nx; if 1 == 1 return done\"\n" TWO_REQUESTS
@@ -30,9 +29,8 @@ static void a_refused_set_and_a_taken_return_show_their_result(void **state)
     close_race_file(file);
 }
 
-static void a_phone_has_a_button_for_a_crash(void **state)
+static void a_phone_has_a_button_for_a_crash(void **)
 {
-    (void)state;
     struct lab *lab = open_experiment_text(
         RACE_WORLD("mysql") "route a \"incr redis x; incr redis x\"\nroute b \"incr redis "
                             "y\"\n" TWO_REQUESTS "invariant redis.keys == 2\n"
@@ -47,9 +45,8 @@ static void a_phone_has_a_button_for_a_crash(void **state)
     close_lab(lab);
 }
 
-static void a_short_row_keeps_one_mark_per_order_next_to_a_long_row(void **state)
+static void a_short_row_keeps_one_mark_per_order_next_to_a_long_row(void **)
 {
-    (void)state;
     struct lab *lab = open_experiment_text(
         RACE_WORLD(
             "mysql") "route a \"incr redis x; incr redis x; incr redis x; incr redis x\"\n"

@@ -50,9 +50,8 @@ static int count_printed(const char *part)
     return count;
 }
 
-static void moves_can_be_undone_and_started_over(void **state)
+static void moves_can_be_undone_and_started_over(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN RACE_CRASH);
     tiny_send_keys("R x W p h O Down Tab Enter");
     assert_string_equal(tiny.model->message, "Choose whose line runs next: A or B.");
@@ -75,9 +74,8 @@ static void moves_can_be_undone_and_started_over(void **state)
     assert_hides(tiny.lab, "Crash");
 }
 
-static void an_order_plays_one_move_at_a_time_until_a_key_interrupts_it(void **state)
+static void an_order_plays_one_move_at_a_time_until_a_key_interrupts_it(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN RACE_CRASH);
     assert_false(stepper_advance_autoplay(tiny.explore, MOVE_NS));
     stepper_play_execution_order(tiny.model, "abab");
@@ -99,9 +97,8 @@ static void an_order_plays_one_move_at_a_time_until_a_key_interrupts_it(void **s
     assert_string_equal(finish_order(), "aa");
 }
 
-static void a_link_plays_up_to_its_first_impossible_move(void **state)
+static void a_link_plays_up_to_its_first_impossible_move(void **)
 {
-    (void)state;
     struct error error = {0};
     race_open(RACE_PLAIN RACE_CRASH, "order=AAxB");
     assert_string_equal(get_order(), "aa");
@@ -113,9 +110,8 @@ static void a_link_plays_up_to_its_first_impossible_move(void **state)
     assert_false(stepper_find_impossible_move(tiny.explore, "aaxb", &error));
 }
 
-static void the_main_button_shows_each_failure_and_visits_every_row(void **state)
+static void the_main_button_shows_each_failure_and_visits_every_row(void **)
 {
-    (void)state;
     tiny_open(RACE_VERSIONS RACE_SECOND_TAB);
     assert_string_equal(tiny_list_menu_keys(), "ey");
     race_play("aabb");
@@ -132,9 +128,8 @@ static void the_main_button_shows_each_failure_and_visits_every_row(void **state
     assert_string_equal(get_button(), "Try: Off");
 }
 
-static void a_lesson_goes_on_after_the_last_row(void **state)
+static void a_lesson_goes_on_after_the_last_row(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_SECOND_TAB RACE_CRASH, .is_in_lesson = true, .hidden.actions = 1);
     text_add(&TEXT(race_set_counts(0, 6, 0, 1)->shortest_deadlock), "ba");
     assert_shows(tiny.lab, "] skip");
@@ -148,9 +143,8 @@ static void a_lesson_goes_on_after_the_last_row(void **state)
     assert_int_equal(tiny.next_step_count, 1);
 }
 
-static void keys_and_clicks_select_rows_and_tabs(void **state)
+static void keys_and_clicks_select_rows_and_tabs(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS "value third \"Third\" route a \"return\"\n" RACE_SECOND_TAB);
     tiny_send_keys("a Up");
     assert_string_equal(get_order(), "a");
@@ -167,9 +161,8 @@ static void keys_and_clicks_select_rows_and_tabs(void **state)
     assert_string_equal(tiny_plan(), "disk=on");
 }
 
-static void a_tour_reveals_the_table_after_its_challenge(void **state)
+static void a_tour_reveals_the_table_after_its_challenge(void **)
 {
-    (void)state;
     tiny_open(RACE_VERSIONS RACE_SECOND_TAB RACE_TOUR, .starts_tour = true, .is_in_lesson = true);
     assert_string_equal(finish_order(), "aabb");
     assert_text_has(race_describe(), "They take turns.\n");
@@ -194,9 +187,8 @@ static void a_tour_reveals_the_table_after_its_challenge(void **state)
     assert_string_equal(get_button(), "Guess");
 }
 
-static void the_hint_comes_before_the_solution(void **state)
+static void the_hint_comes_before_the_solution(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_TOUR);
     assert_string_equal(tiny_list_menu_keys(), "eTy");
     tiny_send_keys("T Enter a");
@@ -218,9 +210,8 @@ static void the_hint_comes_before_the_solution(void **state)
     assert_string_equal(get_button(), "Try: Plain");
 }
 
-static void a_challenge_without_a_hint_offers_its_solution(void **state)
+static void a_challenge_without_a_hint_offers_its_solution(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_SECOND_TAB TOUR_WITHOUT_HINT, .starts_tour = true, .columns = 44,
               .rows = 30);
     assert_text_has(race_describe(), "h: Show me\n");
@@ -234,9 +225,8 @@ static void a_challenge_without_a_hint_offers_its_solution(void **state)
     assert_string_equal(finish_order(), "");
 }
 
-static void a_tour_withholds_the_row_of_its_next_button(void **state)
+static void a_tour_withholds_the_row_of_its_next_button(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS "value empty \"Empty\" route a \"return\"\n"
                             "tour start race\n"
                             "tour stop \"First.\"\n"
@@ -259,9 +249,8 @@ static void a_tour_withholds_the_row_of_its_next_button(void **state)
     assert_true(stepper_shows_table(tiny.explore));
 }
 
-static void an_edit_is_a_row_of_the_code_and_applies_under_other_settings(void **state)
+static void an_edit_is_a_row_of_the_code_and_applies_under_other_settings(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_SECOND_TAB "headline \"As written.\"\n" RACE_TOUR,
               .starts_tour = true);
     explore_go_to_tour_stop(tiny.model, 2);
@@ -291,9 +280,8 @@ static void an_edit_is_a_row_of_the_code_and_applies_under_other_settings(void *
     assert_true(tiny.explore->stepper->is_editing);
 }
 
-static void the_editor_opens_request_a_and_rejects_what_it_cannot_run(void **state)
+static void the_editor_opens_request_a_and_rejects_what_it_cannot_run(void **)
 {
-    (void)state;
     char long_edit[200];
     race_open(RACE_SYSTEM "route b \"return\"\nroute a \"" RACE_READ_WRITE "\"\n"
                           "route c \"return\"\n"
@@ -316,9 +304,8 @@ static void the_editor_opens_request_a_and_rejects_what_it_cannot_run(void **sta
     assert_text_has(tiny.model->message, "This code has too many edits.");
 }
 
-static void code_that_cannot_be_built_has_no_moves(void **state)
+static void code_that_cannot_be_built_has_no_moves(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_BROKEN_ROW, "code=broken order=AB");
     stepper_make_move(tiny.model, 'a');
     tiny_send_keys("e a");
@@ -334,9 +321,8 @@ static void code_that_cannot_be_built_has_no_moves(void **state)
     assert_string_equal(get_order(), "a");
 }
 
-static void plain_plays_typed_moves_up_to_an_impossible_one(void **state)
+static void plain_plays_typed_moves_up_to_an_impossible_one(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS);
     tiny_plain("aaab\na\nh\n");
     assert_text_has(tiny.text, "move 3 of the order AAAB is not possible");
@@ -358,9 +344,8 @@ static void plain_plays_typed_moves_up_to_an_impossible_one(void **state)
     assert_string_equal(tiny_plan(), "");
 }
 
-static void plain_gives_nothing_away_during_a_challenge(void **state)
+static void plain_gives_nothing_away_during_a_challenge(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_TOUR, .starts_tour = true, .is_in_lesson = true);
     assert_text_has(tiny_plain("\np\na\nh\n?\n"), "Hint: Read twice.");
     assert_text_has(tiny.text, "tour");
@@ -373,9 +358,8 @@ static void plain_gives_nothing_away_during_a_challenge(void **state)
 }
 
 /* Two requests of four lines that never wait have 8! / (4! 4!) = 70 orders. */
-static void a_search_runs_in_slices_and_stops_when_its_row_is_not_shown(void **state)
+static void a_search_runs_in_slices_and_stops_when_its_row_is_not_shown(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS
               "value long \"Long\" route a \"w = 1; x = 1; y = 1; z = 1\"\n" RACE_SECOND_TAB,
               "code=long");
@@ -398,9 +382,8 @@ static void a_search_runs_in_slices_and_stops_when_its_row_is_not_shown(void **s
     assert_false(order_rows_are_pending(rows));
 }
 
-static void the_least_recently_used_row_leaves_the_cache(void **state)
+static void the_least_recently_used_row_leaves_the_cache(void **)
 {
-    (void)state;
     static struct order_rows rows;
     static struct race_version versions[ORDER_CACHED_ROWS + 1];
     race_open(RACE_PLAIN);
@@ -417,17 +400,15 @@ static void the_least_recently_used_row_leaves_the_cache(void **state)
     assert_null(order_rows_find(&rows, &versions[0]));
 }
 
-static void undoing_a_stop_restores_the_moves_without_playing_on(void **state)
+static void undoing_a_stop_restores_the_moves_without_playing_on(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_TOUR, .starts_tour = true);
     tiny_send_keys("b Enter u");
     assert_string_equal(finish_order(), "b");
 }
 
-static void a_failed_move_ends_an_automatic_order(void **state)
+static void a_failed_move_ends_an_automatic_order(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN "action x \"Fail\" set shop threads=none\n");
     stepper_play_execution_order(tiny.model, "xa");
     assert_true(stepper_advance_autoplay(tiny.explore, MOVE_NS));

@@ -47,9 +47,8 @@ static const char *format_markdown(void)
     return tiny.text;
 }
 
-static void a_lost_update_is_described_line_by_line(void **state)
+static void a_lost_update_is_described_line_by_line(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS "invariant t.sum > 0\ninvariant t.sum == 98\n");
     finish_frame(tiny.lab);
     assert_string_equal(
@@ -81,9 +80,8 @@ static void a_lost_update_is_described_line_by_line(void **state)
                     "| Plain | 6 | 4 | 0 |\n| Atomic | 2 | 0 | 0 |\n\n- Tested: A");
 }
 
-static void sql_returns_values_and_row_counts(void **state)
+static void sql_returns_values_and_row_counts(void **)
 {
-    (void)state;
     race_open(
         RACE_OF("select t 1; n = select t 9; update t 9 = 5; update t 1 = value + 1; "
                 "c = update t 1 = 7; insert log 4 = 3; k = select t limit 5; delete log 4; "
@@ -97,9 +95,8 @@ static void sql_returns_values_and_row_counts(void **state)
                         "100|null|0 rows|1 row|7||1 row|1 row|0|false|true|0 rows|||");
 }
 
-static void redis_returns_its_replies(void **state)
+static void redis_returns_its_replies(void **)
 {
-    (void)state;
     race_open(RACE_OF("get redis k; set redis k = 5; set redis k = 6 nx; s = set redis k = 6 nx; "
                       "incr redis k; expire redis k 9s",
                       "update t 1 = 1; get redis cart:user"));
@@ -108,9 +105,8 @@ static void redis_returns_its_replies(void **state)
     assert_string_equal(format_results(false), "null|5|null|s = 0|6|1");
 }
 
-static void a_handler_shows_its_own_command_and_result(void **state)
+static void a_handler_shows_its_own_command_and_result(void **)
 {
-    (void)state;
     race_open(RACE_OF("n = insert t 1 catch duplicate-key select t 1", "insert t 1"));
     assert_text_has(play("aab"), "request B (failed: duplicate-key)\n  x INSERT");
     assert_string_equal(format_results(false), "duplicate-key|100|duplicate-key");
@@ -122,9 +118,8 @@ static void a_handler_shows_its_own_command_and_result(void **state)
     assert_text_has(tiny.text, "INSERT INTO t");
 }
 
-static void a_key_is_known_once_its_line_has_run(void **state)
+static void a_key_is_known_once_its_line_has_run(void **)
 {
-    (void)state;
     race_open(
         RACE_OF("n = select t 1; get redis a:n; if n == 0 get redis c:3", "n = 7; get redis b:n"));
     assert_text_has(play("ab"), "\nt: 1 row, Redis a:1: null, Redis c:3: null, Redis b:1: null\n");
@@ -137,9 +132,8 @@ static void a_key_is_known_once_its_line_has_run(void **state)
     assert_text_has(play(""), "\nlog #1: no row\n");
 }
 
-static void measures_come_first_among_six_shared_items(void **state)
+static void measures_come_first_among_six_shared_items(void **)
 {
-    (void)state;
     race_open(
         RACE_OF("get redis a; get redis b; get redis c", "get redis d; get redis e; get redis f")
             RACE_SECOND_TAB "measure t.rows \"rows\" when=disk:on\n"
@@ -148,9 +142,8 @@ static void measures_come_first_among_six_shared_items(void **state)
     assert_text_has(tiny.text, "Redis e: null\n");
 }
 
-static void a_local_lock_names_its_holder_and_its_waiter(void **state)
+static void a_local_lock_names_its_holder_and_its_waiter(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("lock t; lock m; select t 1; unlock t; work 1ms") RACE_CRASH);
     assert_text_has(play("ab"), "\nt lock: A, m lock: free,");
     assert_text_has(tiny.text, "request B (waits for A)\n  ~ ");
@@ -166,9 +159,8 @@ static void a_local_lock_names_its_holder_and_its_waiter(void **state)
     assert_text_has(format_moves(), "\n  6  Crash\nThis order is safe.\n");
 }
 
-static void two_servers_hold_a_local_lock_at_once_but_not_a_named_lock(void **state)
+static void two_servers_hold_a_local_lock_at_once_but_not_a_named_lock(void **)
 {
-    (void)state;
     race_open(RACE_SYSTEM "machine app-2\n"
                           "add server other on app-2\n"
                           "route a \"lock m; lock n in db; work 1ms\"\n"
@@ -178,9 +170,8 @@ static void two_servers_hold_a_local_lock_at_once_but_not_a_named_lock(void **st
     assert_text_has(play("abba"), "\nm lock: A, B, n lock: B\n");
 }
 
-static void a_stall_names_the_deadline_that_it_reaches(void **state)
+static void a_stall_names_the_deadline_that_it_reaches(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("lock m in redis lease=1s; work 1ms; unlock m"));
     assert_text_has(play(""), "\nm lock: free\n");
     assert_text_has(play("b"), "\nm lock: B\n");
@@ -191,17 +182,15 @@ static void a_stall_names_the_deadline_that_it_reaches(void **state)
     assert_text_has(play("a"), "\nW: A's key expires\n");
 }
 
-static void giving_up_on_a_lock_is_safe(void **state)
+static void giving_up_on_a_lock_is_safe(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("lock m wait=1s; update t 1 = value - 1; unlock m"));
     assert_text_has(play("ab"), "\nW: B's wait times out\n");
     assert_text_has(play("Waa"), "This order is safe. B did not get the lock in time, and gave up");
 }
 
-static void a_deadlock_in_the_database_rolls_one_request_back(void **state)
+static void a_deadlock_in_the_database_rolls_one_request_back(void **)
 {
-    (void)state;
     race_open(RACE_TWICE(SHARED_READ));
     assert_text_has(play("aabbab"), "-> deadlock\n  > ROLLBACK\n");
     assert_text_has(play("ab"),
@@ -210,18 +199,16 @@ static void a_deadlock_in_the_database_rolls_one_request_back(void **state)
     assert_text_has(tiny.text, "  + ROLLBACK\n");
 }
 
-static void a_retried_transaction_forgets_its_results(void **state)
+static void a_retried_transaction_forgets_its_results(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("begin retry=1; n = select t 1 for share; update t 1 = n - 1; commit"));
     assert_text_has(
         play("aabbabbb"),
         "  > n = SELECT value FROM t FOR SHARE\n    UPDATE t SET value = n - 1\n    COMMIT\n");
 }
 
-static void other_deadlocks_end_by_a_timeout_or_never(void **state)
+static void other_deadlocks_end_by_a_timeout_or_never(void **)
 {
-    (void)state;
     race_open(RACE_OF("lock m; lock n", "lock n; lock m"));
     assert_text_has(play("abab"),
                     "This order ends in a deadlock. A request waits for a lock that nothing");
@@ -234,9 +221,8 @@ static void other_deadlocks_end_by_a_timeout_or_never(void **state)
     assert_text_has(format_moves(), "   (waits)   -> lock-timeout\n");
 }
 
-static void a_request_can_be_refused_or_be_a_retry(void **state)
+static void a_request_can_be_refused_or_be_a_retry(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN RACE_CRASH "request B shop a retry\n");
     tiny_send_keys("b");
     assert_string_equal(tiny.model->message, "B: not started yet");
@@ -248,9 +234,8 @@ static void a_request_can_be_refused_or_be_a_retry(void **state)
     assert_text_has(play("xb"), "request B (refused)\n");
 }
 
-static void a_worker_starts_only_with_a_message(void **state)
+static void a_worker_starts_only_with_a_message(void **)
 {
-    (void)state;
     race_open(RACE_SYSTEM "add rabbitmq jobs on app-1\n"
                           "route a \"work 1ms\"\n"
                           "route b \"get redis cart:user\"\n"
@@ -266,9 +251,8 @@ static void a_worker_starts_only_with_a_message(void **state)
     assert_text_has(race_describe(), "The invariant holds here, but the test is inconclusive.\n");
 }
 
-static void an_order_without_a_result_says_why(void **state)
+static void an_order_without_a_result_says_why(void **)
 {
-    (void)state;
     race_open(RACE_TWICE("insert t 1"));
     assert_text_has(play("ab"), "This order proves nothing, because no request succeeded.\n");
     race_set_counts(0, 2, 1, 0);
@@ -282,9 +266,8 @@ static void an_order_without_a_result_says_why(void **state)
     assert_string_equal(tiny.model->message, "This order cannot continue.");
 }
 
-static void an_order_ends_after_120_moves(void **state)
+static void an_order_ends_after_120_moves(void **)
 {
-    (void)state;
     race_open(RACE_SYSTEM "add table big on db rows=200\n"
                           "route a \"k = select big limit 200; for i in k work 1ms\"\n"
                           "request A shop a\n"
@@ -298,9 +281,8 @@ static void an_order_ends_after_120_moves(void **state)
     assert_string_equal(tiny.model->message, "This order cannot continue.");
 }
 
-static void a_headline_describes_the_code_or_a_finished_order(void **state)
+static void a_headline_describes_the_code_or_a_finished_order(void **)
 {
-    (void)state;
     race_open(RACE_VERSIONS RACE_CRASH
               "action z \"Stop Redis\" during=A kill redis\n"
               "headline after=x \"It crashed.\"\n"
@@ -324,9 +306,8 @@ static void a_headline_describes_the_code_or_a_finished_order(void **state)
     assert_text_has(play(""), "One statement.\n");
 }
 
-static void a_table_marks_searches_that_are_incomplete_or_have_failed(void **state)
+static void a_table_marks_searches_that_are_incomplete_or_have_failed(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN);
     assert_text_has(play(""), "\n  This code       0+                    0+         0+\na: ");
     assert_text_lacks(tiny.text, "Enter");
@@ -349,9 +330,8 @@ static void a_table_marks_searches_that_are_incomplete_or_have_failed(void **sta
 #define NEVER_RAN "Line 2 of a never ran with this data."
 #define NO_EXPIRY " This assumes that no request stalls until a key expires.\n"
 
-static void a_verdict_states_only_the_assumptions_that_it_depends_on(void **state)
+static void a_verdict_states_only_the_assumptions_that_it_depends_on(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN);
     struct order_counts *counts = race_set_counts(0, 6, 0, 0);
     struct race_scope *scope = &counts->scope;
@@ -382,9 +362,8 @@ static void a_verdict_states_only_the_assumptions_that_it_depends_on(void **stat
     assert_text_lacks(tiny.text, "replica");
 }
 
-static void a_verdict_lists_the_tested_rows_and_its_warning(void **state)
+static void a_verdict_lists_the_tested_rows_and_its_warning(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN);
     struct race_scope *scope = &race_set_counts(0, 6, 0, 0)->scope;
     *scope = (struct race_scope){
@@ -397,18 +376,16 @@ static void a_verdict_lists_the_tested_rows_and_its_warning(void **state)
     assert_string_equal(format_note(), "In a, expected 1; found 2.");
 }
 
-static void a_handler_returns_what_its_own_step_returns(void **state)
+static void a_handler_returns_what_its_own_step_returns(void **)
 {
-    (void)state;
     race_open(RACE_OF("insert t 1 catch duplicate-key update t 1 = 5",
                       "if 1 == 1 insert t 1 catch duplicate-key return"));
     race_play("aab");
     assert_string_equal(format_results(false), "duplicate-key|5|duplicate-key");
 }
 
-static void a_crash_leaves_a_redis_lock_behind_and_a_wait_without_a_result(void **state)
+static void a_crash_leaves_a_redis_lock_behind_and_a_wait_without_a_result(void **)
 {
-    (void)state;
     race_open(RACE_SYSTEM "machine app-2\n"
                           "add server other on app-2\n"
                           "route a \"lock m in redis lease=1h; unlock m\"\n"
@@ -423,9 +400,8 @@ static void a_crash_leaves_a_redis_lock_behind_and_a_wait_without_a_result(void 
     assert_text_has(play("x"), "request B (waits for A's lock)\n");
 }
 
-static void a_violation_is_reported_even_if_the_search_has_missed_it(void **state)
+static void a_violation_is_reported_even_if_the_search_has_missed_it(void **)
 {
-    (void)state;
     race_open(RACE_PLAIN RACE_CRASH "headline \"As written.\"\n");
     race_stop_at_limit(race_set_counts(0, 20000, 0, 0));
     assert_text_has(play("abab"), "This order breaks the invariant.");

@@ -69,9 +69,8 @@ static const char *describe_screen(void)
 
 /* --- Playing ---------------------------------------------------------------------------------- */
 
-static void enter_leads_through_the_guess_and_the_outage_to_the_answer(void **state)
+static void enter_leads_through_the_guess_and_the_outage_to_the_answer(void **)
 {
-    (void)state;
     open_story(SHOP GUESS OUTAGE);
     press_button("Make a guess");
     assert_string_equal(describe_screen(),
@@ -103,9 +102,8 @@ static void enter_leads_through_the_guess_and_the_outage_to_the_answer(void **st
     assert_int_equal(tiny.explore->tradeoffs.question, 1);
 }
 
-static void a_wrong_pick_is_played_before_the_answer(void **state)
+static void a_wrong_pick_is_played_before_the_answer(void **)
 {
-    (void)state;
     open_story(SHOP PLAYED_GUESS);
     tiny_press("Enter 1 Enter");
     assert_plan("d@2s");
@@ -121,9 +119,8 @@ static void a_wrong_pick_is_played_before_the_answer(void **state)
     assert_shows(tiny.lab, "You guessed right: Crash");
 }
 
-static void a_decision_shows_the_cells_of_its_answer(void **state)
+static void a_decision_shows_the_cells_of_its_answer(void **)
 {
-    (void)state;
     open_story(SHOP DECISION);
     press_button("Fix it now");
     assert_caption("Keep the orders.");
@@ -140,9 +137,8 @@ static void a_decision_shows_the_cells_of_its_answer(void **state)
     assert_main_button("Choose a fix");
 }
 
-static void each_stage_has_a_way_back_and_out(void **state)
+static void each_stage_has_a_way_back_and_out(void **)
 {
-    (void)state;
     open_story(SHOP OUTAGE);
     tiny_press("Enter Enter 2 Enter Enter [");
     assert_main_button("Choose a fix");
@@ -161,9 +157,8 @@ static void each_stage_has_a_way_back_and_out(void **state)
     assert_main_button("Choose an answer");
 }
 
-static void a_finger_and_plain_mode_make_the_same_choices(void **state)
+static void a_finger_and_plain_mode_make_the_same_choices(void **)
 {
-    (void)state;
     open_story(SHOP GUESS OUTAGE, .columns = 40, .rows = 36);
     for (const char *const *label =
              (const char *[]){"Make a guess", "Everything", "Submit", "Skip to", "Fix it now",
@@ -182,9 +177,8 @@ static void a_finger_and_plain_mode_make_the_same_choices(void **state)
     assert_has(tiny_plain("\n\n\n\n"), "Best fix: The log has them.");
 }
 
-static void free_play_lists_every_fix_and_leads_to_the_recommended_one(void **state)
+static void free_play_lists_every_fix_and_leads_to_the_recommended_one(void **)
 {
-    (void)state;
     tiny_open(SHOP OUTAGE);
     tiny_press("F");
     assert_caption("Redis has crashed.");
@@ -195,13 +189,12 @@ static void free_play_lists_every_fix_and_leads_to_the_recommended_one(void **st
     assert_main_button("Keep this fix");
 }
 
-static void random_keys_never_keep_enter_from_the_answer(void **state)
+static void random_keys_never_keep_enter_from_the_answer(void **)
 {
     static const char *const keys[] = {"Enter", "Enter", "Enter", "Enter", "Down",  "Up",
                                        "1",     "2",     "u",     "[",     "T",     "R",
                                        "F",     "x",     ",",     ".",     "Space", "->"};
     static const char *const sources[] = {SHOP GUESS OUTAGE, SHOP PLAYED_GUESS DECISION};
-    (void)state;
     for (unsigned round = 0, seed = 1; round < 20; round++) {
         open_story(sources[round % 2]);
         tiny.explore->is_on_path = true;
@@ -236,7 +229,7 @@ static uint32_t check_with_change(const char *source, const char *old, const cha
     return count;
 }
 
-static void the_checker_finds_each_planted_mistake(void **state)
+static void the_checker_finds_each_planted_mistake(void **)
 {
     static const char outage[] = SHOP PLAYED_GUESS OUTAGE TAKEAWAY, decision[] = SHOP DECISION;
     static const char *const rows[][4] = {
@@ -254,7 +247,6 @@ static void the_checker_finds_each_planted_mistake(void **state)
         {decision, "lost > 0", "lost == 0", "recommended, but it fails"},
         {decision, " recommended", "", "one other must be"},
         {decision, "response rdb", "response none", "none"}};
-    (void)state;
     if (check_with_change(outage, "", "") || check_with_change(decision, "", ""))
         fail_msg("%s", tiny.text);
 

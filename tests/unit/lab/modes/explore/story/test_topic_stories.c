@@ -122,21 +122,18 @@ static void play_all_stories(int columns, int rows)
     close_lab(lab);
 }
 
-static void enter_reaches_the_takeaways_of_each_topic(void **state)
+static void enter_reaches_the_takeaways_of_each_topic(void **)
 {
-    (void)state;
     play_all_stories(80, 24);
 }
 
-static void a_finger_reaches_the_takeaways_of_each_topic(void **state)
+static void a_finger_reaches_the_takeaways_of_each_topic(void **)
 {
-    (void)state;
     play_all_stories(PHONE_COLUMNS, STORY_PHONE_ROWS);
 }
 
-static void three_presses_compare_no_persistence_rdb_and_the_aof(void **state)
+static void three_presses_compare_no_persistence_rdb_and_the_aof(void **)
 {
-    (void)state;
     static const char *const losses[] = {"all the data is lost", "2,119", "only 119"};
     struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
     for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
@@ -159,9 +156,8 @@ static void press_until_story_shows(struct lab *lab, const char *text)
 }
 
 /* Without these texts, a figure on the same screen seems to contradict its story. */
-static void a_story_explains_its_surprising_figures(void **state)
+static void a_story_explains_its_surprising_figures(void **)
 {
-    (void)state;
     static const struct {
         const char *link, *texts[8];
     } stories[] = {
@@ -186,9 +182,8 @@ static void a_story_explains_its_surprising_figures(void **state)
     }
 }
 
-static void the_websocket_story_adds_its_bars_and_answers_the_chosen_guess(void **state)
+static void the_websocket_story_adds_its_bars_and_answers_the_chosen_guess(void **)
 {
-    (void)state;
     static const char *const replies[][2] = {{"1", "only memory counts"},
                                              {"3", "a busy thread uses the CPU"}};
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
@@ -223,9 +218,8 @@ static void the_websocket_story_adds_its_bars_and_answers_the_chosen_guess(void 
     }
 }
 
-static void websocket_free_play_overloads_the_server_before_it_offers_a_fix(void **state)
+static void websocket_free_play_overloads_the_server_before_it_offers_a_fix(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_true(open_link(lab, "#explore=websocket"));
     skip_animation(lab);
@@ -239,9 +233,8 @@ static void websocket_free_play_overloads_the_server_before_it_offers_a_fix(void
     close_lab(lab);
 }
 
-static void an_aof_that_was_turned_off_is_not_drawn_as_saved_data(void **state)
+static void an_aof_that_was_turned_off_is_not_drawn_as_saved_data(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     assert_true(open_link(
         lab, "#explore=persistence,persistence=aof,fsync=always,e@20s,d@25s,off@35s,@40s"));
@@ -251,9 +244,8 @@ static void an_aof_that_was_turned_off_is_not_drawn_as_saved_data(void **state)
     close_lab(lab);
 }
 
-static void home_shows_the_whole_title_of_each_step(void **state)
+static void home_shows_the_whole_title_of_each_step(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         for (uint32_t step = 0; path_get_kind(step) < PATH_TAKEAWAYS; step++) {
@@ -273,9 +265,8 @@ static void home_shows_the_whole_title_of_each_step(void **state)
 
 static char output[8192], data_copy[64];
 
-static int copy_data(void **state)
+static int copy_data(void **)
 {
-    (void)state;
     text_add(&TEXT(data_copy), "/tmp/outage-topics-XXXXXX");
     assert_non_null(mkdtemp(data_copy));
     assert_int_equal(setenv("OUTAGE_DATA", data_copy, 1), 0);
@@ -299,9 +290,8 @@ static int check_topics_after(const char *change)
     return shell_run(command, output, sizeof output);
 }
 
-static void a_new_topic_appears_on_home_and_in_meetings(void **state)
+static void a_new_topic_appears_on_home_and_in_meetings(void **)
 {
-    (void)state;
     assert_int_equal(check_topics_after("cp experiments/persistence.lab experiments/extra.lab && "
                                         "echo 'One more: extra:story.explore' >> order"),
                      0);
@@ -322,9 +312,8 @@ static void a_new_topic_appears_on_home_and_in_meetings(void **state)
     close_lab(lab);
 }
 
-static void the_checker_names_what_a_topic_lacks(void **state)
+static void the_checker_names_what_a_topic_lacks(void **)
 {
-    (void)state;
     static const char *const errors[] = {"Draft: the topic lacks: a title",
                                          "lacks: a `tour guess` with `tour feedback`",
                                          "lacks: `tour outage` or `tour decide`",
@@ -347,9 +336,8 @@ static void the_checker_names_what_a_topic_lacks(void **state)
             fail_msg("`%s` is missing from:\n%s", errors[i], output);
 }
 
-static void a_topic_lists_its_story_before_lessons_and_drills(void **state)
+static void a_topic_lists_its_story_before_lessons_and_drills(void **)
 {
-    (void)state;
     check_topics_after("printf 'Redis:persistence.explore plug aof.drill\\nlog\\n' > order");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path_topic *topics = path_list_topics(&lab->model)->topics;
@@ -378,9 +366,8 @@ static void assert_reload_keeps_last_step(struct lab *lab)
     assert_true(plan_equals(explore->experiment, &explore->position.plan, &before.plan));
 }
 
-static void a_reload_keeps_the_step_and_the_chosen_fix(void **state)
+static void a_reload_keeps_the_step_and_the_chosen_fix(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     location_go(&lab->model, "#explore=keep-alive&step=try&tour=story&stop=5");
     skip_animation(lab);
@@ -395,9 +382,8 @@ static void a_reload_keeps_the_step_and_the_chosen_fix(void **state)
     close_lab(lab);
 }
 
-static void a_phone_first_shows_what_decides_an_answer(void **state)
+static void a_phone_first_shows_what_decides_an_answer(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     page_resize(lab, PHONE_COLUMNS, STORY_PHONE_ROWS);
     location_go(&lab->model, "#explore=redundancy&step=tradeoffs");
@@ -414,9 +400,8 @@ static void a_phone_first_shows_what_decides_an_answer(void **state)
     close_lab(lab);
 }
 
-static void the_checker_names_each_limit_that_is_exceeded(void **state)
+static void the_checker_names_each_limit_that_is_exceeded(void **)
 {
-    (void)state;
     assert_int_equal(
         check_topics_after("for i in $(seq 71); do cp experiments/taxi.lab experiments/z$i.lab; "
                            "echo \"T$i: z$i.explore z$i.answer\"; done > order"),

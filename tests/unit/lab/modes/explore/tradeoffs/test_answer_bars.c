@@ -49,10 +49,9 @@ static int get_opened_bar(void)
     return tradeoffs_get_opened_bar(answer_make_report(), &tiny.explore->tradeoffs);
 }
 
-static void the_bars_share_one_scale_with_the_learners_users(void **state)
+static void the_bars_share_one_scale_with_the_learners_users(void **)
 {
     struct capacity_chart chart;
-    (void)state;
     open_chart(80, 24);
     tradeoffs_make_chart(&chart, answer_make_report());
     capacity_chart_append_text(&TEXT_CLEARED(tiny.text), &chart);
@@ -67,9 +66,8 @@ static void the_bars_share_one_scale_with_the_learners_users(void **state)
     tiny_assert_screen("answer-chart-phone");
 }
 
-static void each_bar_says_how_far_its_settings_raise_it(void **state)
+static void each_bar_says_how_far_its_settings_raise_it(void **)
 {
-    (void)state;
     struct capacity_limits *limits = open_chart(80, 24);
     assert_string_equal(format_remark(0),
                         "Queries wait. The limit rises to 10,000 users. Next to run out: Sockets.");
@@ -84,9 +82,8 @@ static void each_bar_says_how_far_its_settings_raise_it(void **state)
     assert_text_has(format_remark(3), "cannot measure more");
 }
 
-static void a_bar_appears_only_once_its_settings_are_known(void **state)
+static void a_bar_appears_only_once_its_settings_are_known(void **)
 {
-    (void)state;
     struct capacity_limits *limits = open_chart(80, 24);
     assert_hides(tiny.lab, "Finding the next limit");
     limits->is_done = false;
@@ -101,9 +98,8 @@ static void a_bar_appears_only_once_its_settings_are_known(void **state)
     assert_hides(tiny.lab, "Small pool");
 }
 
-static void the_selection_starts_at_the_highest_limit_without_headroom(void **state)
+static void the_selection_starts_at_the_highest_limit_without_headroom(void **)
 {
-    (void)state;
     open_chart(80, 24);
     assert_int_equal(get_selected_bar(), 1);
     tiny_send_keys("Up Up");
@@ -114,9 +110,8 @@ static void the_selection_starts_at_the_highest_limit_without_headroom(void **st
     assert_int_equal(get_selected_bar(), 0);
 }
 
-static void enter_watches_the_bar_that_an_arrow_key_has_selected(void **state)
+static void enter_watches_the_bar_that_an_arrow_key_has_selected(void **)
 {
-    (void)state;
     open_chart(80, 24);
     tiny.explore->tradeoffs.has_cursor = false; /* A topic's answer opens like this. */
     tiny_send_keys("Down");
@@ -125,9 +120,8 @@ static void enter_watches_the_bar_that_an_arrow_key_has_selected(void **state)
     assert_int_equal(tiny.explore->tradeoffs.state, TRADEOFFS_WATCHED);
 }
 
-static void the_checklist_raises_the_selected_limit_and_the_lower_ones(void **state)
+static void the_checklist_raises_the_selected_limit_and_the_lower_ones(void **)
 {
-    (void)state;
     open_chart(80, 40);
     tiny.explore->tradeoffs.cursor.option = 1;
     assert_int_equal(get_opened_bar(), 1);
@@ -141,18 +135,16 @@ static void the_checklist_raises_the_selected_limit_and_the_lower_ones(void **st
     assert_shows(tiny.lab, "max-connections=27000");
 }
 
-static void a_bar_plays_the_server_that_has_its_limit(void **state)
+static void a_bar_plays_the_server_that_has_its_limit(void **)
 {
-    (void)state;
     open_chart(80, 24);
     tiny_send_keys("-> Enter");
     assert_false(tradeoffs_is_open(tiny.explore));
     assert_string_equal(tiny_plan(), "setup=needed pool=more");
 }
 
-static void markdown_and_json_have_every_bar(void **state)
+static void markdown_and_json_have_every_bar(void **)
 {
-    (void)state;
     open_chart(80, 24);
     tradeoffs_append_markdown(&TEXT_CLEARED(tiny.text), answer_make_report());
     assert_text_has(tiny.text, "| Small pool | ! 9,990 | Queries wait.");

@@ -29,9 +29,8 @@ static const char *get_answer(void)
     return answer_make_report()->answer;
 }
 
-static void each_cell_runs_its_option_under_the_fault_of_its_column(void **state)
+static void each_cell_runs_its_option_under_the_fault_of_its_column(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL);
     finish_frame(tiny.lab);
     assert_string_equal(format_column(0), "× 20 (every order) | × 20 (every order) | ✓ 0");
@@ -40,9 +39,8 @@ static void each_cell_runs_its_option_under_the_fault_of_its_column(void **state
     assert_string_equal(tradeoffs_get_legend(answer_make_report()), "✓ good, × failure");
 }
 
-static void figures_within_two_percent_of_the_best_are_good_unless_all_tie(void **state)
+static void figures_within_two_percent_of_the_best_are_good_unless_all_tie(void **)
 {
-    (void)state;
     answer_open(ONE_COLUMN("orders.acked", "best=high"));
     assert_string_equal(rank(489, 500, 490), "489 | ✓ 500 | ✓ 490");
     assert_string_equal(rank(495, 500, 490), "495 | 500 | 490");
@@ -53,9 +51,8 @@ static void figures_within_two_percent_of_the_best_are_good_unless_all_tie(void 
     assert_string_equal(rank(1, 2, 3), "1 | 2 | 3");
 }
 
-static void the_least_harm_is_good_only_if_it_is_zero(void **state)
+static void the_least_harm_is_good_only_if_it_is_zero(void **)
 {
-    (void)state;
     static const char *const sources[] = {ONE_COLUMN("orders.lost", ""),
                                           ONE_COLUMN("orders.downtime", ""),
                                           ONE_COLUMN("cache.at_risk_power", "")};
@@ -66,18 +63,16 @@ static void the_least_harm_is_good_only_if_it_is_zero(void **state)
     }
 }
 
-static void a_good_condition_replaces_the_ranking(void **state)
+static void a_good_condition_replaces_the_ranking(void **)
 {
-    (void)state;
     answer_open(ONE_COLUMN("orders.lost", "good=\"orders.lost == 2\""));
     assert_string_equal(rank(0, 1, 3), "0 | 1 | 3");
     answer_meet_conditions(answer_set_cell(2, 0, 2));
     assert_string_equal(format_column(0), "0 | 1 | ✓ 2");
 }
 
-static void a_missing_or_failed_figure_is_never_the_best(void **state)
+static void a_missing_or_failed_figure_is_never_the_best(void **)
 {
-    (void)state;
     answer_open(ONE_COLUMN("orders.acked", "best=low"));
     rank(1, 2, 3);
     answer_set_cell(0, 0, 1)->known_probes = 0;
@@ -87,9 +82,8 @@ static void a_missing_or_failed_figure_is_never_the_best(void **state)
     assert_string_equal(format_column(0), "× down | ✓ 2 | 3");
 }
 
-static void rounded_figures_rank_as_they_read(void **state)
+static void rounded_figures_rank_as_they_read(void **)
 {
-    (void)state;
     answer_open(ONE_COLUMN("orders.acked", "best=high about"));
     assert_string_equal(rank(1149, 1151, 1249), "about 1,100 | ✓ about 1,200 | ✓ about 1,200");
     assert_string_equal(rank(1149, 1151, 1000), "about 1,100 | ✓ about 1,200 | about 1,000");
@@ -100,18 +94,16 @@ static void rounded_figures_rank_as_they_read(void **state)
     assert_string_equal(format_column(0), "1,100 | ✓ 1,200 | ✓ 1,200");
 }
 
-static void a_note_can_replace_its_figure(void **state)
+static void a_note_can_replace_its_figure(void **)
 {
-    (void)state;
     answer_open(
         ONE_COLUMN("orders.lost", "\ntradeoffs note instead if=\"orders.lost > 5\" \"all\""));
     answer_meet_conditions(answer_set_cell(1, 0, 9));
     assert_string_equal(format_column(0), "... | all | ...");
 }
 
-static void a_good_mark_needs_a_complete_column_and_a_row_that_has_passed(void **state)
+static void a_good_mark_needs_a_complete_column_and_a_row_that_has_passed(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     answer_set_column(0, 0, 0, 1);
     assert_string_equal(format_column(0), "0 | 0 | 1");
@@ -125,9 +117,8 @@ static void a_good_mark_needs_a_complete_column_and_a_row_that_has_passed(void *
     assert_string_equal(format_column(1), "9 | 9 | 1");
 }
 
-static void the_first_error_replaces_the_answer(void **state)
+static void the_first_error_replaces_the_answer(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL);
     answer_set_cell(1, 0, 0)->skipped_faults = 1;
     answer_set_cell(2, 0, 0)->skipped_faults = 1;
@@ -136,9 +127,8 @@ static void the_first_error_replaces_the_answer(void **state)
     assert_int_equal(tiny_find_style("tiny.lab:"), STYLE_BAD);
 }
 
-static void the_first_stall_replaces_the_warning(void **state)
+static void the_first_stall_replaces_the_warning(void **)
 {
-    (void)state;
     answer_open(ONE_COLUMN("orders.failed", "x@2s") "tradeoffs warning \"Disks fail.\"\n");
     answer_set_cell(0, 0, 0)->stall = (struct experiment_stall){"orders", 77, SECOND_NS};
     answer_set_cell(1, 0, 0)->stall = (struct experiment_stall){"orders", 88, SECOND_NS};
@@ -146,9 +136,8 @@ static void the_first_stall_replaces_the_warning(void **state)
     assert_hides(tiny.lab, "Disks fail.");
 }
 
-static void an_unlisted_cell_runs_only_if_it_is_quoted_or_for_json(void **state)
+static void an_unlisted_cell_runs_only_if_it_is_quoted_or_for_json(void **)
 {
-    (void)state;
     answer_open(ANSWER_OPTIONS "tradeoffs option old \"Old\" unlisted load=high\n"
                                "tradeoffs suits \"Nobody\"\n" ANSWER_COLUMNS
                                "tradeoffs column late orders.lost \"Late\" unlisted x@4s\n"
@@ -165,9 +154,8 @@ static void an_unlisted_cell_runs_only_if_it_is_quoted_or_for_json(void **state)
     assert_string_equal(format_column(0), "... | ... | ...");
 }
 
-static void a_recommendation_arrives_sentence_by_sentence(void **state)
+static void a_recommendation_arrives_sentence_by_sentence(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL
                 "tradeoffs answer if=\"none:lost > rdb:lost\" \"RDB acks {rdb:acked}.\"\n"
                 "tradeoffs answer \"Measure it.\"\n");
@@ -194,9 +182,8 @@ static void a_recommendation_arrives_sentence_by_sentence(void **state)
     "tradeoffs option busy \"Busy\" selected load=high\n"                                          \
     "tradeoffs suits \"Sales\"\n" ANSWER_COLUMNS
 
-static void the_selected_option_is_recommended_unless_a_sentence_names_one(void **state)
+static void the_selected_option_is_recommended_unless_a_sentence_names_one(void **)
 {
-    (void)state;
     answer_open(SELECTED_OPTION "tradeoffs recommend \"Lose {aof:lost}, not {rdb:lost}.\"\n");
     answer_set_cell(1, 0, 5);
     assert_string_equal(get_answer(), "Simulating...");
@@ -215,9 +202,8 @@ static void the_selected_option_is_recommended_unless_a_sentence_names_one(void 
 }
 
 /* 1,000 users leave a third free from a limit of 1,500 on. */
-static void a_search_shows_its_verdict_before_its_limit(void **state)
+static void a_search_shows_its_verdict_before_its_limit(void **)
 {
-    (void)state;
     static const struct {
         uint64_t passed, failed;
         bool is_done;
@@ -239,9 +225,8 @@ static void a_search_shows_its_verdict_before_its_limit(void **state)
     }
 }
 
-static void servers_are_named_once_no_trial_can_change_their_number(void **state)
+static void servers_are_named_once_no_trial_can_change_their_number(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     struct capacity_search *search = &answer_set_search(1, 500, 1000, false)->capacity;
     assert_string_equal(get_answer(), "Simulating...");
@@ -251,9 +236,8 @@ static void servers_are_named_once_no_trial_can_change_their_number(void **state
     assert_text_has(get_answer(), "Run 3 ");
 }
 
-static void a_sentence_names_the_servers_and_the_changes(void **state)
+static void a_sentence_names_the_servers_and_the_changes(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     answer_set_search(0, 500, 510, true)->capacity.failed.is_sampled = true;
     assert_string_equal(format_column(1), "~500 (CPU) | ...");

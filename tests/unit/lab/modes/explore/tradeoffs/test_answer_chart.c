@@ -27,7 +27,7 @@
 
 #define CHART_AND_STOP SMALL_CHAT "tradeoffs chart tuned\ntour start grow\ntour stop \"Go.\"\n"
 
-static void a_wrong_line_is_refused_with_its_reason(void **state)
+static void a_wrong_line_is_refused_with_its_reason(void **)
 {
     static const char *const cases[][2] = {
         {SMALL_CHAT "tradeoffs chart plain\n", "relieves="},
@@ -36,7 +36,6 @@ static void a_wrong_line_is_refused_with_its_reason(void **state)
         {SMALL_CHAT "tradeoffs chart tuned\ntradeoffs limit disk \"Disk\" \"Full.\"\n", "bursts"},
         {SMALL_CHAT "tradeoffs chart tuned\ntradeoffs raise cap \"-Xmx\" \"More.\"\n", "`-Xmx`"},
         {SMALL_CHAT "tour start grow\ntour bar given 5 \"Early\"\n", "tour stop"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char error[LINE_BYTES] = "";
         assert_null(experiment_parse("chat.lab", cases[i][0], SIZE_MAX, LANGUAGE_EN, &TEXT(error)));
@@ -45,10 +44,8 @@ static void a_wrong_line_is_refused_with_its_reason(void **state)
     }
 }
 
-static void count_mistake(void *user, const struct error *error, const struct experiment_plan *plan)
+static void count_mistake(void *user, const struct error *, const struct experiment_plan *)
 {
-    (void)error;
-    (void)plan;
     ++*(int *)user;
 }
 
@@ -64,9 +61,8 @@ static int count_tour_mistakes(const char *source)
     return count;
 }
 
-static void a_tours_bar_must_be_a_limit_of_the_answer(void **state)
+static void a_tours_bar_must_be_a_limit_of_the_answer(void **)
 {
-    (void)state;
     assert_int_equal(count_tour_mistakes(CHART_AND_STOP "tour bar connections 20 \"Cap\"\n"), 0);
     assert_int_equal(count_tour_mistakes(CHART_AND_STOP "tour bar given 999 \"Guess\"\n"), 0);
     assert_int_equal(count_tour_mistakes(CHART_AND_STOP "tour bar connections 21 \"Cap\"\n"), 1);

@@ -30,9 +30,8 @@ static int64_t get_users(void)
     return tiny.explore->experiment->fields.items[0].value;
 }
 
-static void arrows_stop_at_the_edges(void **state)
+static void arrows_stop_at_the_edges(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     tiny_send_keys("Up <-");
     assert_cursor(0, 0);
@@ -46,9 +45,8 @@ static void arrows_stop_at_the_edges(void **state)
     assert_string_equal(tiny_list_menu_keys(), "iYy[");
 }
 
-static void the_cursor_follows_the_recommendation_until_a_row_is_chosen(void **state)
+static void the_cursor_follows_the_recommendation_until_a_row_is_chosen(void **)
 {
-    (void)state;
     answer_open(TWO_QUESTIONS);
     tiny_send_keys("->");
     answer_fill();
@@ -68,9 +66,8 @@ static void the_cursor_follows_the_recommendation_until_a_row_is_chosen(void **s
     assert_true(get_view()->follows_cursor);
 }
 
-static void enter_watches_a_cell_and_escape_returns_to_it(void **state)
+static void enter_watches_a_cell_and_escape_returns_to_it(void **)
 {
-    (void)state;
     answer_open(TWO_QUESTIONS, .hidden.controls = 2);
     tiny.model->scroll = 3;
     tiny_send_keys("Down -> Enter");
@@ -97,9 +94,8 @@ static void enter_watches_a_cell_and_escape_returns_to_it(void **state)
     assert_text_has(page_row(tiny.lab, -1), "] answer");
 }
 
-static void watching_a_cell_again_replays_its_fault(void **state)
+static void watching_a_cell_again_replays_its_fault(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     answer_fill();
     page_click_on(tiny.lab, "200");
@@ -118,9 +114,8 @@ static void watching_a_cell_again_replays_its_fault(void **state)
     assert_string_equal(tiny_plan(), "x@2s");
 }
 
-static void a_tuned_cell_opens_once_its_changes_are_known(void **state)
+static void a_tuned_cell_opens_once_its_changes_are_known(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     tiny_send_keys("Enter");
     assert_string_equal(tiny.model->message, "The changes of this row are still being chosen.");
@@ -130,9 +125,8 @@ static void a_tuned_cell_opens_once_its_changes_are_known(void **state)
     assert_string_equal(tiny_plan(), "setup=needed heap=more");
 }
 
-static void the_question_fits_the_settings_except_on_the_path(void **state)
+static void the_question_fits_the_settings_except_on_the_path(void **)
 {
-    (void)state;
     answer_open(TWO_QUESTIONS, "load=high");
     assert_int_equal(get_view()->question, 1);
     tiny_send_keys("Enter Esc");
@@ -155,9 +149,8 @@ static void the_question_fits_the_settings_except_on_the_path(void **state)
     assert_true(tiny.model->redraw);
 }
 
-static void a_lesson_offers_its_answer_only_after_its_questions(void **state)
+static void a_lesson_offers_its_answer_only_after_its_questions(void **)
 {
-    (void)state;
     static struct explore_host host;
     answer_open(TWO_QUESTIONS, "load=high", .is_in_lesson = true);
     tradeoffs_open_question(tiny.model, 0);
@@ -186,9 +179,8 @@ static void a_lesson_offers_its_answer_only_after_its_questions(void **state)
     assert_false(tradeoffs_is_shown(tiny.model));
 }
 
-static void an_answer_leads_along_the_path_until_a_figure_is_selected(void **state)
+static void an_answer_leads_along_the_path_until_a_figure_is_selected(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate&step=tradeoffs");
     assert_shows(tiny.lab, "Enter  Answer");
     assert_string_equal(tiny_list_menu_keys(), "ei]Yy[");
@@ -212,9 +204,8 @@ static void an_answer_leads_along_the_path_until_a_figure_is_selected(void **sta
     assert_false(explore_is_shown(tiny.model));
 }
 
-static void tab_and_enter_apply_a_number_and_escape_restores_all(void **state)
+static void tab_and_enter_apply_a_number_and_escape_restores_all(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     tiny.model->scroll = 3;
     tiny_send_keys("Down e 3 k Tab");
@@ -234,9 +225,8 @@ static void tab_and_enter_apply_a_number_and_escape_restores_all(void **state)
     assert_text_has(answer_make_report()->conditions, "3,000 · RAM: 8 GiB · Interval: 10 s");
 }
 
-static void an_unchanged_number_keeps_the_results(void **state)
+static void an_unchanged_number_keeps_the_results(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     answer_fill();
     type(tiny.lab, "e ");
@@ -245,9 +235,8 @@ static void an_unchanged_number_keeps_the_results(void **state)
     assert_false(explore_is_computing(tiny.explore));
 }
 
-static void an_invalid_number_keeps_its_field_open(void **state)
+static void an_invalid_number_keeps_its_field_open(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     tiny_send_keys("e 0 Tab");
     assert_string_equal(tiny.model->message, "Users online takes a number from 1 to 9,000, not 0");
@@ -268,9 +257,8 @@ static void an_invalid_number_keeps_its_field_open(void **state)
     assert_int_equal(get_view()->field, 2);
 }
 
-static void r_resets_the_numbers_unless_it_is_part_of_a_unit(void **state)
+static void r_resets_the_numbers_unless_it_is_part_of_a_unit(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     tiny_send_keys("e 5 Tab 2 R");
     assert_string_equal(tiny.model->field.text, "2R");
@@ -282,9 +270,8 @@ static void r_resets_the_numbers_unless_it_is_part_of_a_unit(void **state)
     assert_true(script_fields_are_default(&tiny.explore->experiment->fields));
 }
 
-static void selecting_a_block_scrolls_it_into_view(void **state)
+static void selecting_a_block_scrolls_it_into_view(void **)
 {
-    (void)state;
     answer_open(SEVEN_STEPS);
     answer_fill();
     tiny_send_keys("i Tab");
@@ -307,9 +294,8 @@ static void selecting_a_block_scrolls_it_into_view(void **state)
     assert_int_equal(tiny.model->scroll, 0);
 }
 
-static void the_notes_scroll_and_leave_the_cursor_alone(void **state)
+static void the_notes_scroll_and_leave_the_cursor_alone(void **)
 {
-    (void)state;
     answer_open(SEVEN_STEPS);
     answer_fill();
     tiny_send_keys("i");
@@ -333,9 +319,8 @@ static void the_notes_scroll_and_leave_the_cursor_alone(void **state)
     assert_false(tradeoffs_shows_notes(tiny.model));
 }
 
-static void w_saves_the_settings_or_says_why_it_cannot(void **state)
+static void w_saves_the_settings_or_says_why_it_cannot(void **)
 {
-    (void)state;
     char folder[] = "/tmp/outage-answer-XXXXXX", previous[4096];
     answer_open(ANSWER_BARE);
     assert_non_null(getcwd(previous, sizeof previous));
@@ -355,9 +340,8 @@ static void w_saves_the_settings_or_says_why_it_cannot(void **state)
     assert_text_has(tiny.model->message, "Nothing was saved: ");
 }
 
-static void a_link_to_a_cell_leads_to_the_answer_of_its_own_system(void **state)
+static void a_link_to_a_cell_leads_to_the_answer_of_its_own_system(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate,c@1s");
     tiny.explore->leads_to_path = false;
     tiny_send_keys("]");

@@ -54,9 +54,8 @@ static bool verify_claims(void)
     return all_hold;
 }
 
-static void text_and_markdown_have_the_whole_answer(void **state)
+static void text_and_markdown_have_the_whole_answer(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL);
     answer_fill();
     assert_string_equal(format_report(tradeoffs_append_text),
@@ -95,9 +94,8 @@ static void text_and_markdown_have_the_whole_answer(void **state)
     assert_string_equal(format_report(tradeoffs_append_caveats), "\n- One host.\n- No replica.\n");
 }
 
-static void a_cumulative_option_includes_the_settings_above_it(void **state)
+static void a_cumulative_option_includes_the_settings_above_it(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE "tradeoffs cumulative\n");
     assert_text_has(format_report(tradeoffs_append_text), "× failure\n\nNotes:\n");
     assert_text_has(format_report(tradeoffs_append_markdown),
@@ -106,18 +104,16 @@ static void a_cumulative_option_includes_the_settings_above_it(void **state)
     assert_text_has(format_settings(2), "AOF: Orders\n\nsave 60 1\nappendfsync always\n\n");
 }
 
-static void a_tuned_option_has_only_the_blocks_of_its_changes(void **state)
+static void a_tuned_option_has_only_the_blocks_of_its_changes(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     assert_string_equal(format_settings(1), "Tuned: With changes\n\n");
     answer_set_search(1, 20000, 21000, true)->tuning.changes = bitset_of(3);
     assert_text_has(format_settings(1), "changes\n\n1. In the file\nmax-connections=18000\n");
 }
 
-static void json_has_every_part_of_the_table(void **state)
+static void json_has_every_part_of_the_table(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL "tradeoffs definition \"A `disk` keeps data.\"\n");
     answer_fill();
     assert_text_has(
@@ -142,9 +138,8 @@ static void json_has_every_part_of_the_table(void **state)
                                "[],caveats: [One host.,No replica.]}");
 }
 
-static void json_adds_unlisted_entries_and_scripts(void **state)
+static void json_adds_unlisted_entries_and_scripts(void **)
 {
-    (void)state;
     answer_open(ANSWER_OPTIONS
                 "tradeoffs option old \"Old\" unlisted disk=aof\n"
                 "tradeoffs suits \"Nobody\"\n"
@@ -170,9 +165,8 @@ static void json_adds_unlisted_entries_and_scripts(void **state)
     assert_text_has(tiny.text, "print orders.lost");
 }
 
-static void json_lists_an_unlisted_row_last(void **state)
+static void json_lists_an_unlisted_row_last(void **)
 {
-    (void)state;
     answer_open(ANSWER_OPTIONS "tradeoffs cumulative\n"
                                "tradeoffs option new \"New\" disk=aof\n"
                                "tradeoffs suits \"Some\"\n"
@@ -202,9 +196,8 @@ static void json_lists_an_unlisted_row_last(void **state)
     }
 }
 
-static void json_has_the_trial_that_decided_a_capacity(void **state)
+static void json_has_the_trial_that_decided_a_capacity(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     answer_set_search(0, 50, 51, true)->capacity.initial.is_sampled = true;
     struct experiment_result *tuned = answer_set_search(1, 2000, 2100, true);
@@ -222,9 +215,8 @@ static void json_has_the_trial_that_decided_a_capacity(void **state)
     assert_text_has(tiny.text, "changes: setup=needed pool=more,");
 }
 
-static void a_built_in_cell_has_an_address(void **state)
+static void a_built_in_cell_has_an_address(void **)
 {
-    (void)state;
     tiny_open_link("#explore=shop,question=rate,rate=20/s&step=tradeoffs");
     assert_text_has(answer_format_json(false),
                     "address: #explore=shop,question=rate,rate=20,log=on,c@1s&compare=log}");
@@ -238,9 +230,8 @@ static void a_built_in_cell_has_an_address(void **state)
     assert_int_equal(tiny.explore->tradeoffs.question, 0);
 }
 
-static void claims_apply_only_to_the_default_numbers(void **state)
+static void claims_apply_only_to_the_default_numbers(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE
                 "tradeoffs expect none:lost > 0\ntradeoffs expect aof:lost < rdb:lost\n");
     answer_fill();
@@ -254,9 +245,8 @@ static void claims_apply_only_to_the_default_numbers(void **state)
     assert_true(verify_claims());
 }
 
-static void plain_takes_several_numbers_on_a_line_or_none_of_them(void **state)
+static void plain_takes_several_numbers_on_a_line_or_none_of_them(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     assert_int_equal(run_line("ram=8 GiB every=20 online=3000"), TRADEOFFS_CHANGED);
     assert_string_equal(tiny.text, "");
@@ -275,9 +265,8 @@ static void plain_takes_several_numbers_on_a_line_or_none_of_them(void **state)
                                           "Enter: Back to Try it\n");
 }
 
-static void plain_runs_the_table_again_with_a_typed_number(void **state)
+static void plain_runs_the_table_again_with_a_typed_number(void **)
 {
-    (void)state;
     answer_open("field rate \"Rate\" 10/s 1/s..99/s\n" TINY_WORLD
                 "set orders rate=${rate - 5 / 1s}\n" TINY_DISK TINY_CRASH TINY_LOST
                 "tradeoffs question \"Q?\"\n"
@@ -291,9 +280,8 @@ static void plain_runs_the_table_again_with_a_typed_number(void **state)
                         "It loses 20.\n\nRate: 15/s\n", "has no value");
 }
 
-static void plain_prints_the_recommended_settings_last(void **state)
+static void plain_prints_the_recommended_settings_last(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL);
     assert_int_equal(run_line("i"), TRADEOFFS_HANDLED);
     assert_string_equal(strstr(tiny.text, "No disk"),
@@ -306,9 +294,8 @@ static void plain_prints_the_recommended_settings_last(void **state)
     assert_text_has(strstr(tiny.text, "save 60"), "AOF: Orders\n\nappendfsync always\n\n");
 }
 
-static void only_an_option_with_settings_has_them_in_markdown(void **state)
+static void only_an_option_with_settings_has_them_in_markdown(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     FILE *file = fmemopen(tiny.text, sizeof tiny.text, "w");
     tradeoffs_write_settings(file, answer_make_report(), 0);

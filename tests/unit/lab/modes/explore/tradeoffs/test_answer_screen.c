@@ -28,9 +28,8 @@ static const char *outline_body(int rows)
     return tiny.text;
 }
 
-static void a_terminal_shows_the_use_case_and_the_note_of_the_cursor(void **state)
+static void a_terminal_shows_the_use_case_and_the_note_of_the_cursor(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     answer_fill();
     tiny_send_keys("Up Up");
@@ -42,9 +41,8 @@ static void a_terminal_shows_the_use_case_and_the_note_of_the_cursor(void **stat
     tiny_assert_screen("answer-typing-80x24-ko");
 }
 
-static void a_large_screen_shows_only_the_selected_use_case(void **state)
+static void a_large_screen_shows_only_the_selected_use_case(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
     assert_shows(tiny.lab, "Suits: Orders");
@@ -52,9 +50,8 @@ static void a_large_screen_shows_only_the_selected_use_case(void **state)
     tiny_assert_screen("answer-120x40");
 }
 
-static void a_capacity_has_its_cause_and_no_cursor(void **state)
+static void a_capacity_has_its_cause_and_no_cursor(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT);
     const int column = tiny_find_column("Your load");
     assert_hides(tiny.lab, "(");
@@ -69,9 +66,8 @@ static void a_capacity_has_its_cause_and_no_cursor(void **state)
     assert_shows(tiny.lab, "Each row adds to the last");
 }
 
-static void a_phone_shows_each_finished_limit_below_its_verdict(void **state)
+static void a_phone_shows_each_finished_limit_below_its_verdict(void **)
 {
-    (void)state;
     answer_open(ANSWER_CHAT, .columns = 44, .rows = 40);
     answer_set_search(0, 500, 510, true);
     answer_set_search(1, 1500, 0, false);
@@ -81,9 +77,8 @@ static void a_phone_shows_each_finished_limit_below_its_verdict(void **state)
     assert_int_equal(tiny_find_row("limit 1,500+"), tiny_find_row("✓ keeps up") + 1);
 }
 
-static void a_phone_shows_one_column_at_a_time(void **state)
+static void a_phone_shows_one_column_at_a_time(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL, .columns = 44, .rows = 30, .language = LANGUAGE_KO);
     answer_fill();
     tiny_assert_screen("answer-44x30-ko");
@@ -97,9 +92,8 @@ static void a_phone_shows_one_column_at_a_time(void **state)
     assert_hides(tiny.lab, "1/1");
 }
 
-static void a_long_label_moves_the_figure_and_the_note_down(void **state)
+static void a_long_label_moves_the_figure_and_the_note_down(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE, .columns = 44, .rows = 30);
     answer_fill();
     assert_int_equal(tiny_find_style("Which disk?"), STYLE_STRONG);
@@ -117,9 +111,8 @@ static void a_long_label_moves_the_figure_and_the_note_down(void **state)
     assert_int_equal(tiny_find_row("RDB"), top + 4);
 }
 
-static void a_crowded_grid_wraps_its_headings_and_then_becomes_a_list(void **state)
+static void a_crowded_grid_wraps_its_headings_and_then_becomes_a_list(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     answer_fill();
     /* Of 78 columns, the margin takes 1, the gaps 6, "the crash" 9 and "Acked" 8. */
@@ -133,9 +126,8 @@ static void a_crowded_grid_wraps_its_headings_and_then_becomes_a_list(void **sta
     assert_int_equal(tiny_find_row("○ AOF"), tiny_find_row("○ w") + 1);
 }
 
-static void a_column_is_as_wide_as_its_longest_word_or_figure(void **state)
+static void a_column_is_as_wide_as_its_longest_word_or_figure(void **)
 {
-    (void)state;
     answer_open(ANSWER_BARE);
     answer_fill();
     const int column = tiny_find_column("! 5");
@@ -145,9 +137,8 @@ static void a_column_is_as_wide_as_its_longest_word_or_figure(void **state)
     assert_int_equal(tiny_find_column("! 5"), column - 9);
 }
 
-static void the_note_names_the_recommendation_if_its_row_has_no_room(void **state)
+static void the_note_names_the_recommendation_if_its_row_has_no_room(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL);
     answer_fill();
     assert_shows(tiny.lab, "AOF  Recommended");
@@ -157,9 +148,8 @@ static void the_note_names_the_recommendation_if_its_row_has_no_room(void **stat
     assert_shows(tiny.lab, "Suits: Sessions");
 }
 
-static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
+static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     answer_fill();
     assert_string_equal(outline_body(24), "WU...U1.OLt.NRA.AS..W..E");
@@ -181,9 +171,8 @@ static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
     assert_string_equal(outline_body(14), "WI.OLt.NRANS.E");
 }
 
-static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
+static void a_large_screen_first_gives_up_the_rows_between_options(void **)
 {
-    (void)state;
     answer_open(ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
     assert_string_equal(outline_body(25), "W.U..O.Lt..N.R.A.AS..W.E.");
@@ -191,9 +180,8 @@ static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
     assert_string_equal(outline_body(17), "WU.OLtNRAAS..W.E.");
 }
 
-static void departures_appear_only_in_the_notes(void **state)
+static void departures_appear_only_in_the_notes(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
     assert_non_null(get_table()->departures[0]);
     free(get_table()->departures[0]);
@@ -204,9 +192,8 @@ static void departures_appear_only_in_the_notes(void **state)
     assert_shows(tiny.lab, "no replica");
 }
 
-static void fields_move_closer_and_then_wrap(void **state)
+static void fields_move_closer_and_then_wrap(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE, .columns = 44, .rows = 30);
     struct script_field *field = &tiny.explore->experiment->fields.items[0];
     text_add(&TEXT_CLEARED(field->labels[0]), make_word(22));
@@ -219,9 +206,8 @@ static void fields_move_closer_and_then_wrap(void **state)
     assert_shows(tiny.lab, "1,000,000      4 GiB");
 }
 
-static void a_phone_scrolls_with_a_button_or_with_the_cursor(void **state)
+static void a_phone_scrolls_with_a_button_or_with_the_cursor(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL, .columns = 44, .rows = 28);
     get_table()->question.in[0] = "Which disk?\n2\n3\n4\n5\n6\n7\n8\n9";
     answer_fill();
@@ -238,9 +224,8 @@ static void a_phone_scrolls_with_a_button_or_with_the_cursor(void **state)
     assert_hides(tiny.lab, "↓");
 }
 
-static void a_terminal_scrolls_a_long_answer(void **state)
+static void a_terminal_scrolls_a_long_answer(void **)
 {
-    (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     get_table()->question.in[0] = "1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n13\n14\nLast line";
     tiny_send_keys("e");
@@ -257,9 +242,8 @@ static void a_terminal_scrolls_a_long_answer(void **state)
     assert_int_equal(tiny_find_row("Last line"), 16);
 }
 
-static void the_title_of_the_next_step_gives_way_to_the_other_buttons(void **state)
+static void the_title_of_the_next_step_gives_way_to_the_other_buttons(void **)
 {
-    (void)state;
     static const struct words next = {{"Next lesson", "다음 강의"}};
     answer_open(ANSWER_BARE);
     struct tradeoffs_view *view = &tiny.explore->tradeoffs;
@@ -278,9 +262,8 @@ static void the_title_of_the_next_step_gives_way_to_the_other_buttons(void **sta
     assert_hides(tiny.lab, "words");
 }
 
-static void the_notes_show_numbered_blocks_and_then_the_caveats(void **state)
+static void the_notes_show_numbered_blocks_and_then_the_caveats(void **)
 {
-    (void)state;
     answer_open(ANSWER_OPTIONS
                 "tradeoffs block cap\n" ANSWER_COLUMNS ANSWER_ADVICE
                 "tradeoffs caveat \"No backup is copied to another region at all.\"\n");

@@ -51,10 +51,9 @@ static struct lab *open_answer(int columns, int rows, const char *rate)
     return lab;
 }
 
-static void inline_settings_are_called_unchecked_and_copied_only_on_request(void **state)
+static void inline_settings_are_called_unchecked_and_copied_only_on_request(void **)
 {
     struct lab *lab = open_answer(80, 24, "50");
-    (void)state;
     type(lab, "i");
     assert_shows(lab, "Not checked on a real program.");
     assert_string_equal(host.copied, "");
@@ -65,10 +64,9 @@ static void inline_settings_are_called_unchecked_and_copied_only_on_request(void
     close_lab(lab);
 }
 
-static void the_recommended_row_is_selected_until_the_learner_moves(void **state)
+static void the_recommended_row_is_selected_until_the_learner_moves(void **)
 {
     struct lab *lab = open_answer(80, 24, "500");
-    (void)state;
     assert_shows(lab, "Suits: A slow API");
     type(lab, "k");
     finish_frame(lab);
@@ -85,10 +83,9 @@ static void the_recommended_row_is_selected_until_the_learner_moves(void **state
     close_lab(lab);
 }
 
-static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
+static void each_step_scrolls_into_view_and_is_copied_alone(void **)
 {
     struct lab *lab = open_answer(80, 24, "500");
-    (void)state;
     type(lab, "i");
     assert_shows(lab, "Checklist 1 of 3");
     type(lab, "39y");
@@ -102,10 +99,9 @@ static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
     close_lab(lab);
 }
 
-static void the_box_shows_the_main_settings_of_the_selected_row(void **state)
+static void the_box_shows_the_main_settings_of_the_selected_row(void **)
 {
     struct lab *lab = open_answer(80, 24, "500");
-    (void)state;
     assert_shows(lab, "appendonly yes   Log every write.");
     assert_hides(lab, "Disks fail too.");
     type(lab, "k");
@@ -114,10 +110,9 @@ static void the_box_shows_the_main_settings_of_the_selected_row(void **state)
     close_lab(lab);
 }
 
-static void the_notes_open_on_the_other_warnings_and_an_outline(void **state)
+static void the_notes_open_on_the_other_warnings_and_an_outline(void **)
 {
     struct lab *lab = open_answer(80, 24, "500");
-    (void)state;
     type(lab, "i");
     assert_shows(lab, "Watch out: Disks fail too.");
     assert_shows(lab, "- Back up Redis in Compose");
@@ -130,21 +125,19 @@ static void the_notes_open_on_the_other_warnings_and_an_outline(void **state)
     close_lab(lab);
 }
 
-static void a_highlight_must_quote_a_block_of_its_own_option(void **state)
+static void a_highlight_must_quote_a_block_of_its_own_option(void **)
 {
     char source[sizeof threads_question + 100] = "";
     char problem[1024] = "";
-    (void)state;
     text_printf(&TEXT(source), "%stradeoffs highlight \"threads.max=10\" \"Ten.\"\n",
                 threads_question);
     assert_null(experiment_parse("threads.lab", source, 0, LANGUAGE_EN, &TEXT(problem)));
     assert_non_null(strstr(problem, "`threads.max=10` is in no `block`"));
 }
 
-static void a_link_opens_its_steps_and_returns(void **state)
+static void a_link_opens_its_steps_and_returns(void **)
 {
     struct lab *lab = open_answer(120, 40, "500");
-    (void)state;
     type(lab, "i");
     press(lab, KEY_CODE_PAGE_DOWN);
     page_click_on(lab, "Restore it later.");
@@ -158,10 +151,9 @@ static void a_link_opens_its_steps_and_returns(void **state)
     close_lab(lab);
 }
 
-static void a_phone_copies_and_returns_by_touch(void **state)
+static void a_phone_copies_and_returns_by_touch(void **)
 {
     struct lab *lab = open_answer(40, 28, "500");
-    (void)state;
     type(lab, "i");
     page_assert_nothing_cut(lab);
     assert_shows(lab, "In short");
@@ -183,10 +175,9 @@ static const struct error_code *add_block(struct advice *advice, const char *nam
     return advice_add_block(advice, &reference, &error) ? NULL : error.id;
 }
 
-static void a_block_has_both_languages_and_refuses_paths_and_unknown_parameters(void **state)
+static void a_block_has_both_languages_and_refuses_paths_and_unknown_parameters(void **)
 {
     struct advice advice = {0};
-    (void)state;
     assert_null(add_block(&advice, "http-reuse", NULL));
     assert_null(strstr(advice.steps[0].code[LANGUAGE_EN], "확인"));
     assert_null(strstr(advice.steps[0].code[LANGUAGE_KO], "Check"));

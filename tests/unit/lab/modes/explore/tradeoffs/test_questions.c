@@ -65,10 +65,9 @@ static void assert_address(struct lab *lab, const char *expected)
     assert_string_equal(address, expected);
 }
 
-static void the_recommendation_waits_for_its_cells_and_follows_them(void **state)
+static void the_recommendation_waits_for_its_cells_and_follows_them(void **)
 {
     struct lab *lab = open_two_questions(80, 24);
-    (void)state;
     assert_shows(lab, "Simulating...");
     assert_shows(lab, "Watch out: Threads also need connections.");
     finish_frame(lab);
@@ -89,10 +88,9 @@ static void the_recommendation_waits_for_its_cells_and_follows_them(void **state
     close_lab(lab);
 }
 
-static void a_wrong_number_stays_in_its_field_and_escape_restores_all(void **state)
+static void a_wrong_number_stays_in_its_field_and_escape_restores_all(void **)
 {
     struct lab *lab = open_two_questions(120, 40);
-    (void)state;
     type(lab, "e300");
     press(lab, KEY_CODE_TAB);
     assert_shows(lab, "at 300/s");
@@ -108,10 +106,9 @@ static void a_wrong_number_stays_in_its_field_and_escape_restores_all(void **sta
     close_lab(lab);
 }
 
-static void a_phone_edits_the_tapped_field(void **state)
+static void a_phone_edits_the_tapped_field(void **)
 {
     struct lab *lab = open_two_questions(40, 28);
-    (void)state;
     page_click_on(lab, "API call");
     type(lab, "200");
     page_click_on(lab, "Done");
@@ -122,10 +119,9 @@ static void a_phone_edits_the_tapped_field(void **state)
     close_lab(lab);
 }
 
-static void the_key_opens_the_current_tabs_question_and_then_the_next(void **state)
+static void the_key_opens_the_current_tabs_question_and_then_the_next(void **)
 {
     struct lab *lab = open_two_questions(80, 24);
-    (void)state;
     enter_number(lab, "50");
     type(lab, "[");
     press(lab, KEY_CODE_RIGHT);
@@ -139,10 +135,9 @@ static void the_key_opens_the_current_tabs_question_and_then_the_next(void **sta
     close_lab(lab);
 }
 
-static void an_included_question_carries_its_numbers_and_returns_to_its_parent(void **state)
+static void an_included_question_carries_its_numbers_and_returns_to_its_parent(void **)
 {
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=persistence,persistence=aof"));
     type(lab, "]]");
     enter_number(lab, "100MB");
@@ -168,10 +163,9 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     close_lab(lab);
 }
 
-static void the_chat_recommendation_comes_before_the_bars(void **state)
+static void the_chat_recommendation_comes_before_the_bars(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=websocket,question=chat,online=200,every=1s,write=40ms,"
                                "room=2&step=tradeoffs"));
     while (!shows(lab, "Plan for about") && update_work(&lab->model))
@@ -206,12 +200,11 @@ static void assert_answer_has(struct lab *lab, const char *text)
 
 /* These are the costliest of the typical numbers. The event budget keeps them within 3 CPU seconds.
  */
-static void a_large_chat_gets_its_recommendation_before_the_other_cells(void **state)
+static void a_large_chat_gets_its_recommendation_before_the_other_cells(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct explore *explore = explore_get_state(&lab->model);
     struct tradeoffs_report report;
-    (void)state;
 
     /* Spare cores would run other rows meanwhile, whose events delay nothing. */
     cpu_set_t all_cores, one_core = {0};
@@ -258,10 +251,9 @@ static uint64_t count_answer_events(struct lab *lab, const char *source, uint64_
     return events;
 }
 
-static void an_answer_runs_again_only_for_other_content_numbers_or_seeds(void **state)
+static void an_answer_runs_again_only_for_other_content_numbers_or_seeds(void **)
 {
     struct lab *lab = open_two_questions(80, 24);
-    (void)state;
     for (int visit = 0; visit < 2; visit++) {
         const bool is_new = visit == 0;
         assert_int_equal(count_answer_events(lab, TWO_QUESTIONS, 0, "20") > 0, is_new);
@@ -273,13 +265,12 @@ static void an_answer_runs_again_only_for_other_content_numbers_or_seeds(void **
     close_lab(lab);
 }
 
-static void an_answer_is_complete_at_once_after_a_visit_to_home(void **state)
+static void an_answer_is_complete_at_once_after_a_visit_to_home(void **)
 {
     static const char link[] =
         "#explore=persistence,question=size,data=10MB,writes=5&step=tradeoffs";
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct explore *explore = explore_get_state(&lab->model);
-    (void)state;
     assert_true(open_link(lab, link));
     finish_frame(lab);
     assert_true(explore->rows.simulated_events > 0);
@@ -293,11 +284,10 @@ static void an_answer_is_complete_at_once_after_a_visit_to_home(void **state)
     close_lab(lab);
 }
 
-static void the_bracket_opens_the_questions_tour_or_else_its_selected_row(void **state)
+static void the_bracket_opens_the_questions_tour_or_else_its_selected_row(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct explore *explore = explore_get_state(&lab->model);
-    (void)state;
     assert_true(open_link(lab, "#explore=replication,question=failover&step=tradeoffs"));
     type(lab, "[");
     assert_non_null(explore->tour->answer);
@@ -316,10 +306,9 @@ static void the_bracket_opens_the_questions_tour_or_else_its_selected_row(void *
 }
 
 /* A larger heap alone only moves the bottleneck to the RAM, so that bar has two settings. */
-static void each_bar_is_the_limit_once_the_lower_ones_are_raised(void **state)
+static void each_bar_is_the_limit_once_the_lower_ones_are_raised(void **)
 {
     struct lab *lab = open_chat_answer("online=5000");
-    (void)state;
     assert_shows(lab, "▼ your 5,000");
     assert_shows(lab, "! 3,500");
     assert_shows(lab, "pool.setCorePoolSize(32);");
@@ -342,10 +331,9 @@ static void each_bar_is_the_limit_once_the_lower_ones_are_raised(void **state)
 }
 
 /* The search first tries a larger broker cache against the busy CPU, and has to drop it again. */
-static void a_large_room_gets_only_the_change_that_helps(void **state)
+static void a_large_room_gets_only_the_change_that_helps(void **)
 {
     struct lab *lab = open_chat_answer("online=300,every=5s,write=5ms,room=300");
-    (void)state;
     assert_answer_has(lab, "one server with compression off is enough");
     assert_shows(lab, "! ~240");
     assert_shows(lab, "Bursts of messages");
@@ -362,30 +350,27 @@ static void a_large_room_gets_only_the_change_that_helps(void **state)
     close_lab(lab);
 }
 
-static void a_tight_server_is_not_enough(void **state)
+static void a_tight_server_is_not_enough(void **)
 {
     struct lab *lab = open_chat_answer("online=3000,cores=1,ram=1GiB,every=60s,write=5ms,room=2");
-    (void)state;
     assert_shows(lab, "! 3,");
     assert_answer_has(lab, "2 servers with 448 MiB of heap and compression off");
     assert_hides(lab, "~");
     close_lab(lab);
 }
 
-static void a_room_that_exceeds_a_server_gets_no_server_count(void **state)
+static void a_room_that_exceeds_a_server_gets_no_server_count(void **)
 {
     struct lab *lab = open_chat_answer("online=500,cores=1,every=1s,room=500");
-    (void)state;
     assert_answer_has(lab, "Use smaller rooms");
     assert_hides(lab, "× needs");
     close_lab(lab);
 }
 
 /* A small server reaches several limits of memory, one after the other. */
-static void each_memory_limit_has_its_own_name(void **state)
+static void each_memory_limit_has_its_own_name(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=websocket,question=chat&step=tradeoffs"));
     const struct tradeoffs_chart *chart =
         &explore_get_state(&lab->model)->experiment->tradeoffs->chart;
@@ -400,10 +385,9 @@ static void each_memory_limit_has_its_own_name(void **state)
     close_lab(lab);
 }
 
-static void released_links_open_the_released_table(void **state)
+static void released_links_open_the_released_table(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#explore=websocket&step=tradeoffs"));
     assert_shows(lab, "Tomcat or WebFlux?");
     assert_address(lab, "#explore=websocket&step=tradeoffs");

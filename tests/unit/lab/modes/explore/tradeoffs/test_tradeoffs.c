@@ -49,10 +49,9 @@ static int edit_threads_file(struct text *out, const char *original, const char 
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
-static void keys_work_while_the_cells_are_pending(void **state)
+static void keys_work_while_the_cells_are_pending(void **)
 {
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 80, 24);
-    (void)state;
     type(lab, "]");
     assert_hides(lab, "With ten threads");
     assert_shows(lab, "Simulating...");
@@ -73,10 +72,9 @@ static void keys_work_while_the_cells_are_pending(void **state)
     close_lab(lab);
 }
 
-static void a_cell_opens_its_run_and_escape_returns(void **state)
+static void a_cell_opens_its_run_and_escape_returns(void **)
 {
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 120, 40);
-    (void)state;
     open_table(lab);
     page_click_on(lab, "× 137");
     wait_for_result(lab);
@@ -97,10 +95,9 @@ static void a_cell_opens_its_run_and_escape_returns(void **state)
     close_lab(lab);
 }
 
-static void a_phone_shows_one_column_for_all_options(void **state)
+static void a_phone_shows_one_column_for_all_options(void **)
 {
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 44, 40);
-    (void)state;
     page_click_on(lab, "Answer");
     wait_for_result(lab);
     assert_hides(lab, "limit: threads");
@@ -116,11 +113,10 @@ static void a_phone_shows_one_column_for_all_options(void **state)
     close_lab(lab);
 }
 
-static void the_longest_labels_are_never_cut(void **state)
+static void the_longest_labels_are_never_cut(void **)
 {
     static const int sizes[][2] = {{40, 28}, {59, 50}, {80, 24}, {100, 30}, {120, 40}, {250, 70}};
     char source[FILE_BYTES] = "";
-    (void)state;
     edit_threads_file(&TEXT(source), "\"Crash\"", "\"WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW\"");
     struct lab *lab = open_experiment_text(source, 80, 24);
     open_table(lab);
@@ -134,12 +130,11 @@ static void the_longest_labels_are_never_cut(void **state)
     close_lab(lab);
 }
 
-static void enter_walks_through_the_scenes_to_the_table(void **state)
+static void enter_walks_through_the_scenes_to_the_table(void **)
 {
     static const char *const buttons[] = {"Enter  Slow down the API", "Enter  Replay with 50",
                                           "Enter  Replay: Try a surge", "Enter  See the answer"};
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 120, 40);
-    (void)state;
     wait_for_result(lab);
     assert_hides(lab, "Kill the server");
     for (size_t i = 0; i < sizeof buttons / sizeof *buttons; i++) {
@@ -150,9 +145,8 @@ static void enter_walks_through_the_scenes_to_the_table(void **state)
     close_lab(lab);
 }
 
-static void a_fault_gets_the_time_of_the_displayed_frame(void **state)
+static void a_fault_gets_the_time_of_the_displayed_frame(void **)
 {
-    (void)state;
     for (uint64_t frames = 20; frames < 25; frames++) {
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
         page_wait(lab, frames * FRAME_NS);
@@ -163,11 +157,10 @@ static void a_fault_gets_the_time_of_the_displayed_frame(void **state)
     }
 }
 
-static void a_link_and_home_open_the_table(void **state)
+static void a_link_and_home_open_the_table(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     char address[LINE_BYTES] = "";
-    (void)state;
     type(lab, "jj]");
     assert_true(location_address_add(&TEXT(address), &lab->model));
     assert_string_equal(address, "#explore=keep-alive,question=reuse&step=tradeoffs");
@@ -178,10 +171,9 @@ static void a_link_and_home_open_the_table(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_shows_the_table_only_in_the_at_work_step(void **state)
+static void a_lesson_shows_the_table_only_in_the_at_work_step(void **)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)state;
     assert_true(open_link(lab, "#8"));
     type(lab, "]");
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
@@ -211,7 +203,7 @@ static void collect_mistake(void *mistakes, const char *line)
     text_add(mistakes, line);
 }
 
-static void a_mistake_is_reported_with_its_line_and_cause(void **state)
+static void a_mistake_is_reported_with_its_line_and_cause(void **)
 {
     static const struct {
         const char *original, *replacement, *cause;
@@ -244,7 +236,6 @@ static void a_mistake_is_reported_with_its_line_and_cause(void **state)
         {"== down", "< 10s", "found down"},
         {"\"Try a slow API\" d@1s", "\"Look\"", "the same figures"},
         {"after=x", "after=z", "no fault with the key `z`"}};
-    (void)state;
     for (size_t i = 0; i < sizeof mistakes / sizeof *mistakes; i++) {
         char source[FILE_BYTES] = "", path[] = TEMPORARY_PATH, found[FILE_BYTES] = "", position[32];
         text_printf(

@@ -40,9 +40,8 @@ static void follow_hints(struct lab *lab)
     }
 }
 
-static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
+static void hints_alone_finish_each_incident_and_lead_to_the_next(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home_drills *drills = home_get_drills(&lab->model);
     const struct drill_view *view = drill_view_of(&lab->model);
@@ -76,9 +75,8 @@ static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
     close_lab(lab);
 }
 
-static void a_skipped_question_returns_after_the_test(void **state)
+static void a_skipped_question_returns_after_the_test(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(drill_screen_open(&lab->model, "logins-fail-again"));
     follow_hints(lab);
@@ -92,9 +90,8 @@ static void a_skipped_question_returns_after_the_test(void **state)
     close_lab(lab);
 }
 
-static void a_narrow_screen_has_the_method_in_one_line(void **state)
+static void a_narrow_screen_has_the_method_in_one_line(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_true(drill_screen_open(&lab->model, "logins-fail"));
     assert_shows(lab, "Where you have looked");
@@ -111,9 +108,8 @@ static void a_narrow_screen_has_the_method_in_one_line(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_room_for_the_main_label(void **state)
+static void a_phone_has_room_for_the_main_label(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     assert_true(drill_screen_open(&lab->model, "site-down"));
     assert_shows(lab, "Show a hint");
@@ -123,9 +119,8 @@ static void a_phone_has_room_for_the_main_label(void **state)
     close_lab(lab);
 }
 
-static void a_table_is_narrowed_instead_of_wrapped(void **state)
+static void a_table_is_narrowed_instead_of_wrapped(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const char *line = "ssh app-1 free -m\n";
     assert_true(drill_screen_open(&lab->model, "site-down"));

@@ -105,9 +105,8 @@ static void check_summary(struct lab *lab)
     page_assert_nothing_cut(lab);
 }
 
-static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state)
+static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home_drills *drills = home_get_drills(&lab->model);
     const struct drill_view *view = drill_view_of(&lab->model);
@@ -146,9 +145,8 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
     close_lab(lab);
 }
 
-static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
+static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("aof", 120, 40);
     assert_shows(lab, "200 at risk");
     run_drill_lines(lab, "redis-cli CONFIG SET appendonly yes\n");
@@ -164,9 +162,8 @@ static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
     close_lab(lab);
 }
 
-static void the_first_cluster_crash_waits_for_the_learner(void **state)
+static void the_first_cluster_crash_waits_for_the_learner(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("cluster", 80, 24);
     struct drill *drill = drill_view_of(&lab->model)->drill;
     run_drill_lines(
@@ -187,9 +184,8 @@ static void the_first_cluster_crash_waits_for_the_learner(void **state)
     close_lab(lab);
 }
 
-static void a_missing_port_is_explained(void **state)
+static void a_missing_port_is_explained(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("replica", 80, 24);
     run_drill_lines(lab, "redis-cli replicaof redis-1:6379\n");
     assert_shows(lab, "ERR wrong number of arguments for 'replicaof' command");
@@ -205,9 +201,8 @@ static void a_missing_port_is_explained(void **state)
     close_lab(lab);
 }
 
-static void the_picture_moves_while_the_clock_is_stopped(void **state)
+static void the_picture_moves_while_the_clock_is_stopped(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("aof", 120, 40);
     const struct drill_view *view = drill_view_of(&lab->model);
     uint64_t before_ns = drill_world(view->drill)->now_ns;
@@ -217,13 +212,12 @@ static void the_picture_moves_while_the_clock_is_stopped(void **state)
     close_lab(lab);
 }
 
-static void a_refusal_discards_the_rest_of_a_paste(void **state)
+static void a_refusal_discards_the_rest_of_a_paste(void **)
 {
     static const char *const pastes[] = {
         "crontab -e\nredis-cli FLUSHALL\n",
         "sleep 1; crontab -e\nredis-cli FLUSHALL\nredis-cli FLUSHALL",
         "true &&\r\nuntil false\r\ndo sleep 1; done\r\nredis-cli FLUSHALL\r\n"};
-    (void)state;
     struct lab *lab = open_drill("aof", 80, 24);
     for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
         run_drill_lines(lab, pastes[i]);
@@ -238,12 +232,11 @@ static void a_refusal_discards_the_rest_of_a_paste(void **state)
     close_lab(lab);
 }
 
-static void a_failover_can_be_followed_in_the_log(void **state)
+static void a_failover_can_be_followed_in_the_log(void **)
 {
     static const char *const commands[] = {
         "tail -f /var/log/redis/redis-sentinel.log | grep switch\n",
         "journalctl -fu redis-sentinel | grep switch\n"};
-    (void)state;
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         struct lab *lab = open_drill("sentinel", 120, 40);
         run_drill_lines(lab, "systemctl start redis-sentinel\n"
@@ -260,9 +253,8 @@ static void a_failover_can_be_followed_in_the_log(void **state)
     }
 }
 
-static void the_console_edits_scrolls_and_interrupts(void **state)
+static void the_console_edits_scrolls_and_interrupts(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("aof", 80, 24);
     type(lab, "systemc");
     press(lab, KEY_CODE_TAB);
@@ -291,9 +283,8 @@ static void the_console_edits_scrolls_and_interrupts(void **state)
     close_lab(lab);
 }
 
-static void the_console_names_its_host_and_shows_no_trace_of_the_setup(void **state)
+static void the_console_names_its_host_and_shows_no_trace_of_the_setup(void **)
 {
-    (void)state;
     struct lab *lab = open_drill("sentinel", 120, 40);
     run_drill_lines(lab, "ssh redis-2\njournalctl -u redis-sentinel\n");
     assert_shows(lab, "redis-2$ journalctl");
@@ -302,9 +293,8 @@ static void the_console_names_its_host_and_shows_no_trace_of_the_setup(void **st
     close_lab(lab);
 }
 
-static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **state)
+static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -350,9 +340,8 @@ static uint64_t digest_settled_drill(struct lab *lab)
     return session_digest(drill_session(drill_view_of(&lab->model)->drill));
 }
 
-static void unfinished_work_is_restored_until_the_drill_is_finished(void **state)
+static void unfinished_work_is_restored_until_the_drill_is_finished(void **)
 {
-    (void)state;
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct lab *lab = open_saved_drill("aof", progress);
@@ -394,9 +383,8 @@ static void unfinished_work_is_restored_until_the_drill_is_finished(void **state
     place_remove(&place);
 }
 
-static void a_damaged_journal_restores_its_intact_start(void **state)
+static void a_damaged_journal_restores_its_intact_start(void **)
 {
-    (void)state;
     static const char *const endings[] = {"t 5 9999999999999\nx\n", "t 5 20\nshort\n", "t", "t 5",
                                           "? 99999999999999 0\n\n"};
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
@@ -410,9 +398,8 @@ static void a_damaged_journal_restores_its_intact_start(void **state)
     }
 }
 
-static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
+static void search_puts_the_drill_first_when_asked_for_its_job(void **)
 {
-    (void)state;
     static const char *const queries[][2] = {{"레디스 백업", "backup"},
                                              {"restore a Redis backup", "backup"},
                                              {"set up a cluster", "cluster"},
@@ -444,9 +431,8 @@ static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
     close_lab(lab);
 }
 
-static void nginx_names_a_pasted_character_after_its_own_message(void **state)
+static void nginx_names_a_pasted_character_after_its_own_message(void **)
 {
-    (void)state;
     static const char *const rows[][2] = {{"\u00A0 gzip_vary on;\n", "(U+00A0)"},
                                           {"gzip_vary\u200B on;\n", "(U+200B)"},
                                           {"\uFEFFgzip_vary on;\n", "(U+FEFF)"}};

@@ -61,9 +61,8 @@ static void assert_screen_warns(const char *drill, const char *lines)
     place_remove(&place);
 }
 
-static void each_screen_warns_with_its_result(void **state)
+static void each_screen_warns_with_its_result(void **)
 {
-    (void)state;
     assert_screen_warns("aof", AOF_LINES);
     assert_screen_warns("site-down", SITE_LINES);
     assert_screen_warns(NULL, CALL_LINES);
@@ -87,9 +86,8 @@ static void assert_plain_warns(const char *command, const char *name, const char
         fail_msg("%s %s ended with %d:\n%s", command, name, status, printed);
 }
 
-static void each_plain_mode_warns(void **state)
+static void each_plain_mode_warns(void **)
 {
-    (void)state;
     assert_plain_warns("drill", "aof", AOF_LINES);
     assert_plain_warns("drill", "site-down", SITE_LINES);
     assert_plain_warns("", "#drill=aof", AOF_LINES);

@@ -21,9 +21,8 @@ static void press_enter_until(struct lab *lab, const struct screen *screen)
     }
 }
 
-static void only_the_right_choice_is_called_right(void **state)
+static void only_the_right_choice_is_called_right(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     const struct drill *drill = open_stored_drill(lab, "site-down");
     struct drill_view *view = drill_view_of(&lab->model);
@@ -62,9 +61,8 @@ static void only_the_right_choice_is_called_right(void **state)
     close_lab(lab);
 }
 
-static void a_service_that_is_stopped_after_the_pass_is_not_called_repaired(void **state)
+static void a_service_that_is_stopped_after_the_pass_is_not_called_repaired(void **)
 {
-    (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     struct drill *drill = open_stored_drill(lab, "site-down");
     while (drill_verdict(drill) != DRILL_PASSED) {

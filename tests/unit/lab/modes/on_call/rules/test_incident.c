@@ -50,18 +50,16 @@ static void file_write(const char *name, const char *text)
     assert_int_equal(fclose(file), 0);
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-    (void)state;
     snprintf(folder, sizeof folder, "/tmp/outage-07-XXXXXX");
     return mkdtemp(folder) ? 0 : 1;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
     static const char *const names[] = {"world.lab", "en.md", "ko.md"};
     char path[128];
-    (void)state;
     for (unsigned i = 0; i < 3; i++) {
         snprintf(path, sizeof path, "%s/%s", folder, names[i]);
         unlink(path);
@@ -86,9 +84,8 @@ static struct incident *parse_valid_incident(void)
     return incident;
 }
 
-static void the_learners_script_does_not_reveal_the_cause(void **state)
+static void the_learners_script_does_not_reveal_the_cause(void **)
 {
-    (void)state;
     struct incident *incident = parse_valid_incident();
     static const char *const spoilers[] = {"cause", "told", "expect",  "fault", "goal",
                                            "sign",  "plug", "variant", "takes"};
@@ -103,9 +100,8 @@ static void the_learners_script_does_not_reveal_the_cause(void **state)
     incident_close(incident);
 }
 
-static void the_authors_text_is_parsed(void **state)
+static void the_authors_text_is_parsed(void **)
 {
-    (void)state;
     struct incident *incident = parse_valid_incident();
     const struct incident_mitigation *responses = incident->mitigations;
     assert_int_equal(incident->mitigation_count, 3);
@@ -128,9 +124,8 @@ static void the_authors_text_is_parsed(void **state)
     incident_close(incident);
 }
 
-static void an_error_names_its_position(void **state)
+static void an_error_names_its_position(void **)
 {
-    (void)state;
     static const struct {
         const char *world, *text, *position;
     } rows[] = {
@@ -157,9 +152,8 @@ static struct session *open_session_at_page(const struct incident *incident)
     return session;
 }
 
-static void each_response_is_evaluated_from_the_same_instant(void **state)
+static void each_response_is_evaluated_from_the_same_instant(void **)
 {
-    (void)state;
     struct incident *incident = parse_valid_incident();
     struct session *session = open_session_at_page(incident);
     struct error error;
@@ -198,9 +192,8 @@ static unsigned run_and_count_steps(struct incident_trial *trial)
 }
 
 /* If only the verdicts are needed, a response that has missed a goal need not run to its end. */
-static void a_trial_stops_once_its_verdict_is_known(void **state)
+static void a_trial_stops_once_its_verdict_is_known(void **)
 {
-    (void)state;
     struct incident *incident = parse_valid_incident();
     struct session *session = open_session_at_page(incident);
     struct error error;
@@ -223,9 +216,8 @@ static void a_trial_stops_once_its_verdict_is_known(void **state)
     incident_close(incident);
 }
 
-static void a_trial_continues_after_a_command_without_effect(void **state)
+static void a_trial_continues_after_a_command_without_effect(void **)
 {
-    (void)state;
     struct incident *incident = parse_valid_incident();
     struct session *session = open_session_at_page(incident);
     struct error error;
@@ -243,9 +235,8 @@ static void a_trial_continues_after_a_command_without_effect(void **state)
     incident_close(incident);
 }
 
-static void each_command_has_its_expected_delay(void **state)
+static void each_command_has_its_expected_delay(void **)
 {
-    (void)state;
     static const struct {
         const char *line;
         uint64_t minutes;
@@ -289,9 +280,8 @@ static char *sealed_text(size_t *bytes)
     return sealed;
 }
 
-static void a_sealed_file_reveals_only_its_header(void **state)
+static void a_sealed_file_reveals_only_its_header(void **)
 {
-    (void)state;
     size_t bytes;
     char *sealed = sealed_text(&bytes);
     assert_non_null(
@@ -314,9 +304,8 @@ static void a_sealed_file_reveals_only_its_header(void **state)
     free(sealed);
 }
 
-static void a_sealed_file_survives_crlf_conversion(void **state)
+static void a_sealed_file_survives_crlf_conversion(void **)
 {
-    (void)state;
     size_t bytes, used = 0;
     char *sealed = sealed_text(&bytes), *converted = malloc(bytes * 2);
     struct incident_files files;
@@ -333,9 +322,8 @@ static void a_sealed_file_survives_crlf_conversion(void **state)
     free(sealed);
 }
 
-static void a_damaged_sealed_file_is_rejected(void **state)
+static void a_damaged_sealed_file_is_rejected(void **)
 {
-    (void)state;
     size_t bytes;
     char *sealed = sealed_text(&bytes);
     struct incident_files files;

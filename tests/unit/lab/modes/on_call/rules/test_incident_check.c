@@ -9,9 +9,8 @@
 
 static char check_output[8000];
 
-static void collect_check_output(void *user, const char *line)
+static void collect_check_output(void *, const char *line)
 {
-    (void)user;
     size_t used = strlen(check_output);
     snprintf(check_output + used, sizeof check_output - used, "%s\n", line);
 }
@@ -29,17 +28,15 @@ static uint32_t check_modified_skeleton(const char *file, const char *from, cons
     return failed;
 }
 
-static void the_skeleton_passes(void **state)
+static void the_skeleton_passes(void **)
 {
-    (void)state;
     if (check_modified_skeleton(NULL, NULL, NULL, 1) != 0)
         fail_msg("%s", check_output);
 }
 
 /* These mistakes are found without running the simulation. */
-static void mistakes_in_the_files_are_reported(void **state)
+static void mistakes_in_the_files_are_reported(void **)
 {
-    (void)state;
     static const struct {
         const char *file, *from, *to, *expected;
     } rows[] = {
@@ -63,9 +60,8 @@ static void mistakes_in_the_files_are_reported(void **state)
     }
 }
 
-static void mistakes_that_need_a_run_are_reported(void **state)
+static void mistakes_that_need_a_run_are_reported(void **)
 {
-    (void)state;
     static const struct {
         const char *from, *to, *expected;
     } rows[] = {

@@ -81,13 +81,12 @@ static void assert_incident_is_saved(struct oncall *oncall)
     unlink(path);
 }
 
-static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
+static void a_correct_response_resolves_the_alert_and_is_ranked(void **)
 {
     struct oncall *oncall = open_test_oncall();
     struct oncall_response responses[16];
     struct oncall_result result;
     uint32_t count;
-    (void)state;
     /* The page has not been acknowledged. */
     assert_false(drill_submit_line(drill_of(oncall), "tell lb-1 show stat"));
     drill_acknowledge(drill_of(oncall));
@@ -121,13 +120,12 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_wrong_response_leaves_the_alert_firing(void **state)
+static void a_wrong_response_leaves_the_alert_firing(void **)
 {
     struct oncall *oncall = open_test_oncall();
     struct oncall_response responses[16];
     uint32_t count;
     struct error error;
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "restart lb-1");
     run_oncall_command(oncall, "1");
@@ -155,10 +153,9 @@ static void a_wrong_response_leaves_the_alert_firing(void **state)
 
 /* --- The time that commands take -------------------------------------------------------------- */
 
-static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **state)
+static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **)
 {
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     uint64_t start_s = now_seconds(oncall);
     assert_says(run_oncall_command(oncall, "print users.throughput"), "s ago)");
@@ -178,10 +175,9 @@ static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **stat
     drill_close(drill_of(oncall));
 }
 
-static void slow_commands_complete_later(void **state)
+static void slow_commands_complete_later(void **)
 {
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     assert_says(run_oncall_command(oncall, "add server api-3 on host-9"), "host-9");
     uint64_t ordered_at_s = now_seconds(oncall);
@@ -214,12 +210,11 @@ static void end_and_evaluate(struct oncall *oncall)
 
 /* An improvement is attributed to a command that has completed, not to one that is still
  * pending. */
-static void a_slow_command_is_credited_when_it_completes(void **state)
+static void a_slow_command_is_credited_when_it_completes(void **)
 {
     struct oncall *oncall = open_test_oncall();
     struct oncall_timeline_entry timeline[64];
     unsigned found = 0;
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "restart redis-1"); /* This takes 20 s. */
     run_oncall_command(oncall, "2");
@@ -241,7 +236,7 @@ static void a_slow_command_is_credited_when_it_completes(void **state)
 }
 
 /* One of two masters becomes a replica of the other, so writes go missing and some come back. */
-static void the_timeline_and_the_table_report_the_same_loss(void **state)
+static void the_timeline_and_the_table_report_the_same_loss(void **)
 {
     static const char *const lines[] = {"tell redis-2 CONFIG SET min-replicas-to-write 1",
                                         "wait 1min",
@@ -255,7 +250,6 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
     struct oncall_timeline_entry timeline[64];
     struct oncall_result result;
     int64_t sum = 0;
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         run_oncall_command(oncall, lines[i]);
@@ -279,11 +273,10 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
 }
 
 /* Clients with persistent connections send few requests, so their failures are failed connects. */
-static void failed_connects_count_as_failures(void **state)
+static void failed_connects_count_as_failures(void **)
 {
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
     struct oncall_result result;
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "wait 1min");
     end_and_evaluate(oncall);
@@ -292,13 +285,12 @@ static void failed_connects_count_as_failures(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void on_a_screen_only_commands_move_the_clock(void **state)
+static void on_a_screen_only_commands_move_the_clock(void **)
 {
     char message[256];
     const struct oncall_options options = {.clock_waits = true};
     struct oncall *oncall = drill_console(drill_open_incident(
         incident_open(incident_folder, LANGUAGE_EN, &TEXT(message)), &options, &(struct error){0}));
-    (void)state;
     drill_advance_until_ready(drill_of(oncall));
     const uint64_t paged_ns = oncall_now(oncall);
     drill_advance(drill_of(oncall), 3600 * SECOND_NS);
@@ -323,11 +315,10 @@ static void on_a_screen_only_commands_move_the_clock(void **state)
 
 /* --- Plain-text mode -------------------------------------------------------------------------- */
 
-static void the_same_input_gives_the_same_output(void **state)
+static void the_same_input_gives_the_same_output(void **)
 {
     static char first[1 << 16], second[1 << 16];
     char line[600];
-    (void)state;
     for (int korean = 0; korean < 2; korean++) {
         snprintf(line, sizeof line,
                  "printf '\\n\\ntell lb-1 show stat\\nstart "
@@ -342,9 +333,8 @@ static void the_same_input_gives_the_same_output(void **state)
     }
 }
 
-static void p99_has_a_value_whenever_requests_succeed(void **state)
+static void p99_has_a_value_whenever_requests_succeed(void **)
 {
-    (void)state;
     /* Each pause leaves scrapes whose last second has no success, although their interval has. */
     write_incident_file("world.lab",
                         "world \"Stalls\"\nmachine a\nmachine b\nadd store redis-1 on a\n"
@@ -372,9 +362,8 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_flush_loses_every_queued_job(void **state)
+static void a_flush_loses_every_queued_job(void **)
 {
-    (void)state;
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     struct oncall_result result;
     drill_acknowledge(drill_of(oncall));
@@ -395,9 +384,8 @@ static void a_flush_loses_every_queued_job(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void every_condition_has_a_description(void **state)
+static void every_condition_has_a_description(void **)
 {
-    (void)state;
     glob_t folders;
     char error_text[1024];
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/on-call/[0-9]*", 0, NULL, &folders), 0);
@@ -415,9 +403,8 @@ static void every_condition_has_a_description(void **state)
     globfree(&folders);
 }
 
-static void the_result_agrees_with_the_console(void **state)
+static void the_result_agrees_with_the_console(void **)
 {
-    (void)state;
     struct oncall *oncall = open_test_oncall();
     struct oncall_period periods[ONCALL_PERIODS];
     struct oncall_timeline_entry timeline[64];

@@ -51,10 +51,9 @@ static void assert_command_rejected(struct oncall *oncall, const char *command)
     }
 }
 
-static void every_other_command_is_rejected(void **state)
+static void every_other_command_is_rejected(void **)
 {
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     for (const struct verb *verb = verbs; verb->name; verb++)
         if (!is_open(verb->name))
@@ -65,7 +64,7 @@ static void every_other_command_is_rejected(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void inspections_reveal_no_more_than_real_tools(void **state)
+static void inspections_reveal_no_more_than_real_tools(void **)
 {
     static const char *const lines[] = {"print users.acked_lost",
                                         "print users.lost",
@@ -86,7 +85,6 @@ static void inspections_reveal_no_more_than_real_tools(void **state)
                                         "help stop",
                                         "page"};
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         assert_reveals_nothing(run_oncall_command(oncall, lines[i]), lines[i]);
@@ -96,22 +94,20 @@ static void inspections_reveal_no_more_than_real_tools(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void check_completion(void *user, const char *word, const char *help)
+static void check_completion(void *user, const char *word, const char *)
 {
-    (void)help;
     assert_reveals_nothing(word, user);
     assert_string_not_equal(word, "scheduled");
     assert_string_not_equal(word, "rewind");
     assert_string_not_equal(word, "power-cut");
 }
 
-static void completion_and_the_page_reveal_nothing(void **state)
+static void completion_and_the_page_reveal_nothing(void **)
 {
     static const char *const lines[] = {"", "r", "s", "print ", "print users.", "tell ", "show "};
     struct oncall *oncall = open_test_oncall();
     struct oncall_alert alerts[8];
     struct oncall_delay durations[12];
-    (void)state;
     for (uint32_t i = 0, count = oncall_alerts(oncall, alerts, 8); i < count; i++)
         assert_reveals_nothing(alerts[i].condition, "alerts");
     for (uint32_t i = 0, count = oncall_list_delays(oncall, durations, 12); i < count; i++)
@@ -203,14 +199,13 @@ static void assert_listed_durations(const char *folder)
     drill_close(drill_of(oncall));
 }
 
-static void each_command_takes_the_listed_time(void **state)
+static void each_command_takes_the_listed_time(void **)
 {
     static const char *const folders[] = {
         "01-error-pages",      "02-now-and-then", "03-no-login",    "04-slow-checkout",
         "05-all-disconnected", "06-two-regions",  "07-no-messages", "08-no-notifications",
         "09-product-pages",    "10-no-projects",  "11-one-in-four", "12-no-start",
         "13-slow-shop"};
-    (void)state;
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
         assert_listed_durations(folders[i]);
 }
@@ -224,7 +219,7 @@ static bool counts_as_change(struct oncall *oncall, const char *line)
     return oncall_entry(oncall, entry_index).is_change;
 }
 
-static void sql_counts_as_an_inspection_or_a_change(void **state)
+static void sql_counts_as_an_inspection_or_a_change(void **)
 {
     static const char *const inspections[] = {
         "tell db-3 SELECT count(*) FROM data",
@@ -238,7 +233,6 @@ static void sql_counts_as_an_inspection_or_a_change(void **state)
         "tell db-3 psql -c \"SELECT pg_reload_conf()\"", "dump db-3",
         "restore db-1 from=dump on=host-5"};
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/10-no-projects");
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     assert_null(strstr(run_oncall_command(oncall, "page"), "host-5"));
     assert_non_null(strstr(run_oncall_command(oncall, inspections[2]), "(0 rows)"));
@@ -251,10 +245,9 @@ static void sql_counts_as_an_inspection_or_a_change(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void code_can_be_read_and_deployed(void **state)
+static void code_can_be_read_and_deployed(void **)
 {
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/13-slow-shop");
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     assert_non_null(strstr(run_oncall_command(oncall, "show api-1"), "show checkout"));
     assert_non_null(strstr(run_oncall_command(oncall, "print api-1.pool_active"), " 20 ("));

@@ -98,9 +98,8 @@ static void assert_mentions(const char *text, const char *part)
         fail_msg("`%s` is not in: %s", part, text);
 }
 
-static void the_fourth_hint_repairs_the_service(void **state)
+static void the_fourth_hint_repairs_the_service(void **)
 {
-    (void)state;
     for (char **folder = played_folders; *folder; folder++) {
         struct oncall *oncall = start_shift(*folder);
         for (unsigned i = 0; i < INCIDENT_HINT_COUNT; i++)
@@ -116,9 +115,8 @@ static void the_fourth_hint_repairs_the_service(void **state)
     }
 }
 
-static void every_response_can_be_typed(void **state)
+static void every_response_can_be_typed(void **)
 {
-    (void)state;
     for (char **folder = played_folders; *folder; folder++)
         for (uint32_t i = 0, count = 1; i < count; i++) {
             char commands[4096] = "";
@@ -133,12 +131,11 @@ static void every_response_can_be_typed(void **state)
         }
 }
 
-static void hints_skip_what_another_command_has_repaired(void **state)
+static void hints_skip_what_another_command_has_repaired(void **)
 {
     static const char *const repairs[] = {"set api-1 calls=redis-2",
                                           "set api-1 spring.data.redis.host=10.0.0.3",
                                           "set api-1 spring.data.redis.sentinel.nodes=a:26379"};
-    (void)state;
     for (size_t i = 0; i < sizeof repairs / sizeof *repairs; i++) {
         struct oncall *oncall = start_shift(incident_folder);
         type_lines(oncall, repairs[i]);
@@ -151,9 +148,8 @@ static void hints_skip_what_another_command_has_repaired(void **state)
     }
 }
 
-static void false_leads_name_the_next_step(void **state)
+static void false_leads_name_the_next_step(void **)
 {
-    (void)state;
     struct oncall *oncall = start_shift(incident_folder);
     assert_mentions(run_oncall_command(oncall, "curl api-1:8080"), "port 80,");
     assert_in_range(strlen(run_oncall_command(oncall, "help balancer")), 300, 1600);
@@ -164,9 +160,8 @@ static void false_leads_name_the_next_step(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void the_diagram_shows_the_design_and_not_the_failover(void **state)
+static void the_diagram_shows_the_design_and_not_the_failover(void **)
 {
-    (void)state;
     struct oncall *oncall = start_shift(incident_folder);
     assert_mentions(run_oncall_command(oncall, "tell redis-2 ROLE"), "master");
     assert_mentions(

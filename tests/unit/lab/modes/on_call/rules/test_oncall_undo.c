@@ -73,9 +73,8 @@ static struct oncall_result finish_with_test(struct drill *drill)
     return result;
 }
 
-static void undone_changes_cost_time_but_no_losses(void **state)
+static void undone_changes_cost_time_but_no_losses(void **)
 {
-    (void)state;
     struct drill *direct = start_shift(incident_folder), *detour = start_shift(incident_folder);
     assert_non_null(strstr(type(detour, "undo"), "nothing to undo"));
     type(direct, "start api-1");
@@ -113,9 +112,8 @@ static void undone_changes_cost_time_but_no_losses(void **state)
     drill_close(detour);
 }
 
-static void undoing_the_repair_brings_the_outage_back(void **state)
+static void undoing_the_repair_brings_the_outage_back(void **)
 {
-    (void)state;
     struct drill *drill = start_shift(incident_folder);
     type(drill, "wait 5");
     assert_non_null(strstr(type(drill, "undo"), "nothing to undo"));
@@ -135,9 +133,8 @@ static void undoing_the_repair_brings_the_outage_back(void **state)
     drill_close(drill);
 }
 
-static void a_group_resumes_with_its_queue_and_its_votes(void **state)
+static void a_group_resumes_with_its_queue_and_its_votes(void **)
 {
-    (void)state;
     struct drill *drill = start_shift(incident_folder);
     oncall_group_join(oncall_group(drill_console(drill)), "Jun");
     drill_chat_enqueue(drill, "Mina", "show lb-1");
@@ -160,9 +157,8 @@ static void a_group_resumes_with_its_queue_and_its_votes(void **state)
     drill_close(drill);
 }
 
-static void every_incident_resumes(void **state)
+static void every_incident_resumes(void **)
 {
-    (void)state;
     glob_t folders;
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/on-call/[0-9]*", 0, NULL, &folders), 0);
     assert_int_equal(folders.gl_pathc, 13);

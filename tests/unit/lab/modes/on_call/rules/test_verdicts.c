@@ -2,7 +2,7 @@
 /* Tier: ci, on-call, costly. */
 #include "tests/unit/fixtures/verdict_fixture.h"
 
-static void simulated_costs_cannot_be_changed(void **state)
+static void simulated_costs_cannot_be_changed(void **)
 {
     static const char *const refused[] = {"set api-2 service=1ms",
                                           "after 5s set api-1 queue=5 accept_cost=0ms",
@@ -19,7 +19,6 @@ static void simulated_costs_cannot_be_changed(void **state)
                                            "add server web on host-1 stack=netty",
                                            "set web queue=5"};
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     drill_acknowledge(drill_of(oncall));
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         const char *reply = run_oncall_command(oncall, refused[i]);
@@ -37,12 +36,11 @@ static void simulated_costs_cannot_be_changed(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void added_load_does_not_dilute_downtime(void **state)
+static void added_load_does_not_dilute_downtime(void **)
 {
     struct oncall *oncall = open_test_oncall();
     struct attempt attempt = {oncall->incident, oncall->session,
                               scorecard_open(oncall->incident, oncall->session)};
-    (void)state;
     attempt_line(&attempt, "add client dummy on internet to=redis-1 op=get rate=200/s");
     assert_int_equal(
         advance_attempt(&attempt, oncall->paged_ns + 20 * SECOND_NS).totals[INCIDENT_DOWNTIME],
@@ -55,10 +53,9 @@ static void added_load_does_not_dilute_downtime(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_route_keeps_its_cpu_time(void **state)
+static void a_route_keeps_its_cpu_time(void **)
 {
     struct oncall *oncall = open_test_oncall();
-    (void)state;
     assert_true(session_line(oncall->session, "route render \"work 5ms\"", &(struct error){0}));
     struct attempt attempt = {oncall->incident, oncall->session,
                               scorecard_open(oncall->incident, oncall->session)};
@@ -70,7 +67,7 @@ static void a_route_keeps_its_cpu_time(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void requests_must_reach_their_own_shard(void **state)
+static void requests_must_reach_their_own_shard(void **)
 {
     static const struct {
         const char *line;
@@ -92,7 +89,6 @@ static void requests_must_reach_their_own_shard(void **state)
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/11-one-in-four");
     struct attempt attempt = {oncall->incident, oncall->session,
                               scorecard_open(oncall->incident, oncall->session)};
-    (void)state;
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         attempt_line(&attempt, steps[i].line);
         advance_attempt(&attempt, session_now(attempt.session) + SECOND_NS);
@@ -109,7 +105,7 @@ static void requests_must_reach_their_own_shard(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **state)
+static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **)
 {
     static const struct {
         const char *lines[3], *remark;
@@ -125,7 +121,6 @@ static void a_fragile_setting_gets_a_remark_until_it_is_repaired(void **state)
         "machine extra", "add balancer edge on extra to=api-2",
         "add store saved on extra config-file=/etc/redis/redis.conf",
         "add sentinel watcher on extra watch=saved"};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char verdict[1024];
         struct oncall *oncall = open_test_oncall();

@@ -117,17 +117,16 @@ static void try_loopholes(const char *folder)
     drill_close(drill_of(oncall));
 }
 
-static void no_incident_rewards_waiting_or_switching_off(void **state)
+static void no_incident_rewards_waiting_or_switching_off(void **)
 {
     glob_t folders;
-    (void)state;
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/on-call/[0-9]*", 0, NULL, &folders), 0);
     for (size_t i = 0; i < folders.gl_pathc; i++)
         try_loopholes(folders.gl_pathv[i]);
     globfree(&folders);
 }
 
-static void a_change_must_preserve_the_work_and_the_alerts(void **state)
+static void a_change_must_preserve_the_work_and_the_alerts(void **)
 {
     static const struct {
         const char *incident, *line;
@@ -149,7 +148,6 @@ static void a_change_must_preserve_the_work_and_the_alerts(void **state)
                 {NULL, "set api-2 calls_op=get", DEFECT_WORK},
                 {"02-now-and-then", "stop worker", 0}};
     struct oncall *oncall = NULL;
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i].incident) {
             char folder[512];
@@ -170,18 +168,17 @@ static void a_change_must_preserve_the_work_and_the_alerts(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void the_visible_goals_hide_the_cause(void **state)
+static void the_visible_goals_hide_the_cause(void **)
 {
     struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/11-one-in-four");
     struct oncall_goal goals[ONCALL_GOALS_MAX];
-    (void)state;
     assert_int_equal(oncall_list_goals(oncall, goals), 4);
     assert_string_equal(goals[1].text, "Fix the cause");
     drill_close(drill_of(oncall));
 }
 
 /* The fixture's limit covers only five seconds of the outage, so it is raised for a player. */
-static void the_console_gives_the_same_verdicts(void **state)
+static void the_console_gives_the_same_verdicts(void **)
 {
     static const struct {
         const char *lines[4], *verdict;
@@ -193,7 +190,6 @@ static void the_console_gives_the_same_verdicts(void **state)
                 {{"wait 3min", "wait 3min", "start api-1"}, "missed a goal. 2 of the 4", true},
                 {{"start api-1", "restart api-2"}, "You did not need to restart api-2.", false},
                 {{"start api-1", "stop prom", "resolve"}, "Closed without a full recovery.", true}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct oncall *oncall = open_test_oncall();
         struct shared_result shared;
@@ -218,7 +214,7 @@ static void the_console_gives_the_same_verdicts(void **state)
     }
 }
 
-static void a_passing_response_may_be_only_relief(void **state)
+static void a_passing_response_may_be_only_relief(void **)
 {
     static const struct {
         const char *folder, *line, *remark, *other_remark;
@@ -227,7 +223,6 @@ static void a_passing_response_may_be_only_relief(void **state)
          "not back to normal"},
         {"01-error-pages", "set lb-1 to=api-c3,api-h8,api-m4,api-r5", "met every goal", "relief"},
         {"13-slow-shop", "edit checkout move 5 after 6", "not back to normal", "relief"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char text[1024];
         struct oncall_response player = {0};

@@ -18,9 +18,8 @@ static void expect_file(const char *name, const char *part)
     free(text);
 }
 
-static void saves_both_files_or_neither(void **unused)
+static void saves_both_files_or_neither(void **)
 {
-    (void)unused;
     char folder[] = "/tmp/outage-fix-save-XXXXXX";
     struct model *model = xcalloc(1, sizeof *model);
     struct fix_search *search =

@@ -22,15 +22,13 @@
 
 static char folder[] = "/tmp/outage-fix-screen-XXXXXX";
 
-static int enter_folder(void **unused)
+static int enter_folder(void **)
 {
-    (void)unused;
     return !mkdtemp(folder) || chdir(folder);
 }
 
-static int remove_folder(void **unused)
+static int remove_folder(void **)
 {
-    (void)unused;
     return chdir("/") || rmdir(folder);
 }
 
@@ -110,11 +108,10 @@ static void assert_golden(struct lab *lab, const char *name, enum language langu
     assert_golden_canvas(&lab->canvas, name);
 }
 
-static void the_table_has_every_change_at_every_size(void **unused)
+static void the_table_has_every_change_at_every_size(void **)
 {
     struct lab *lab = open_struck_shop();
     const struct fix_view *view = fix_view_of(&lab->model);
-    (void)unused;
     press(lab, KEY_CODE_ENTER);
     assert_fits_every_size(lab);
     finish_search(lab);
@@ -155,11 +152,10 @@ static void the_table_has_every_change_at_every_size(void **unused)
     close_lab(lab);
 }
 
-static void the_selection_stays_and_the_page_waits_for_the_search(void **unused)
+static void the_selection_stays_and_the_page_waits_for_the_search(void **)
 {
     struct lab *lab = open_struck_shop();
     const struct fix_view *view = fix_view_of(&lab->model);
-    (void)unused;
     drive_play(&lab->model, true);
     press(lab, KEY_CODE_ENTER);
     assert_false(drive_moving(&lab->model.drive));
@@ -183,14 +179,13 @@ static void the_selection_stays_and_the_page_waits_for_the_search(void **unused)
     close_lab(lab);
 }
 
-static void enter_replays_the_fault_with_the_change_and_u_restores_the_run(void **unused)
+static void enter_replays_the_fault_with_the_change_and_u_restores_the_run(void **)
 {
     struct lab *lab = open_struck_shop();
     struct model *model = &lab->model;
     const uint64_t digest = session_digest(model->session);
     const struct impact before = model->look.status.impact;
     const uint32_t samples = model->look.tracks.status.count;
-    (void)unused;
     press(lab, KEY_CODE_ENTER);
     finish_search(lab);
     const struct fix_row best = *fix_view_get_result(model)->rows[0];
@@ -235,12 +230,11 @@ static void enter_replays_the_fault_with_the_change_and_u_restores_the_run(void 
     close_lab(lab);
 }
 
-static void a_file_keeps_its_own_faults_and_plain_has_every_action(void **unused)
+static void a_file_keeps_its_own_faults_and_plain_has_every_action(void **)
 {
     struct lab *lab = open_system(SHOP "at 5s power-cut redis-1\nat 25s power-on redis-1\n");
     struct model *model = &lab->model;
     char table[ANSWER_BYTES] = "";
-    (void)unused;
     model->slices = false;
     command(lab, "fix");
     model->screen->tell(model, &TEXT(table));
@@ -265,14 +259,13 @@ static void a_file_keeps_its_own_faults_and_plain_has_every_action(void **unused
     close_lab(lab);
 }
 
-static void a_search_without_a_table_says_why(void **unused)
+static void a_search_without_a_table_says_why(void **)
 {
     static const struct {
         const char *script;
         enum fix_outcome outcome;
     } cases[] = {{SHOP_SERVERS, FIX_NO_CLIENT},
                  {SHOP "machine idle-1\nat 5s power-cut idle-1\n", FIX_NO_HARM}};
-    (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_system(cases[i].script);
         char headline[LINE_BYTES] = "";
@@ -289,12 +282,11 @@ static void a_search_without_a_table_says_why(void **unused)
 }
 
 /* A newline stands for Enter. */
-static void few_keys_build_the_service_cut_its_redis_and_save_the_page(void **unused)
+static void few_keys_build_the_service_cut_its_redis_and_save_the_page(void **)
 {
     static const char keys[] = "a\na4\n\na\na\na\na\n"
                                "p\nw";
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    (void)unused;
     assert_true(strlen(keys) <= 25);
     type(lab, "s0");
     for (const char *key = keys; *key; key++) {

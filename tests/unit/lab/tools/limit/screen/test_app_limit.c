@@ -85,9 +85,8 @@ static void assert_fits_all_sizes(struct lab *lab)
     }
 }
 
-static void escape_goes_back_one_level(void **state)
+static void escape_goes_back_one_level(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct finder *walk = finder_of(&lab->model);
     type(lab, "m30");
@@ -109,9 +108,8 @@ static void escape_goes_back_one_level(void **state)
     close_lab(lab);
 }
 
-static void an_edited_goal_is_searched_again(void **state)
+static void an_edited_goal_is_searched_again(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     type(lab, "m");
     limit_of(lab);
@@ -132,9 +130,8 @@ static void an_edited_goal_is_searched_again(void **state)
     close_lab(lab);
 }
 
-static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
+static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, shop_world);
         const struct finder *walk = finder_of(&lab->model);
@@ -180,11 +177,10 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
     }
 }
 
-static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
+static void a_fix_changes_the_system_only_when_it_is_kept(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct look *look = &lab->model.look;
-    (void)state;
     type(lab, "m");
     assert_in_range(limit_of(lab), 18, 20);
     assert_shows(lab, "Try this fix");
@@ -209,9 +205,8 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
     close_lab(lab);
 }
 
-static void recovery_and_the_next_bottleneck_wait_for_their_key(void **state)
+static void recovery_and_the_next_bottleneck_wait_for_their_key(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, shop_world);
         type(lab, "m");
@@ -242,9 +237,8 @@ static void recovery_and_the_next_bottleneck_wait_for_their_key(void **state)
     }
 }
 
-static void the_recovery_fits_beside_a_large_limit(void **state)
+static void the_recovery_fits_beside_a_large_limit(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, shop_world);
         type(lab, "m");
@@ -263,10 +257,9 @@ static void the_recovery_fits_beside_a_large_limit(void **state)
     }
 }
 
-static void more_tests_do_not_reveal_the_next_guess(void **state)
+static void more_tests_do_not_reveal_the_next_guess(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
-    (void)state;
     type(lab, "m30");
     limit_of(lab);
     type(lab, "t");
@@ -277,10 +270,9 @@ static void more_tests_do_not_reveal_the_next_guess(void **state)
     close_lab(lab);
 }
 
-static void escape_returns_to_the_unchanged_world(void **state)
+static void escape_returns_to_the_unchanged_world(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
-    (void)state;
     type(lab, " ");
     pass(lab, 2 * SECOND_NS);
     uint64_t digest = session_digest(lab->model.session), before_ns = now_ns(lab);
@@ -298,10 +290,9 @@ static void escape_returns_to_the_unchanged_world(void **state)
     close_lab(lab);
 }
 
-static void the_goals_of_the_file_are_used(void **state)
+static void the_goals_of_the_file_are_used(void **)
 {
     char script[sizeof shop_world + 80];
-    (void)state;
     snprintf(script, sizeof script, "%srun 1s\ngoal \"Quick\" users.latency_p99 < 50ms\n",
              shop_world);
     struct lab *lab = open_world(LANGUAGE_EN, script);
@@ -312,10 +303,9 @@ static void the_goals_of_the_file_are_used(void **state)
     close_lab(lab);
 }
 
-static void a_world_that_cannot_be_searched_gets_an_explanation(void **state)
+static void a_world_that_cannot_be_searched_gets_an_explanation(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, "machine a\nadd store cache on a\n");
-    (void)state;
     type(lab, "m");
     assert_shows(lab, "has no client");
     assert_ptr_equal(lab->model.screen, PLACE_WORLD);
@@ -336,10 +326,9 @@ static void a_world_that_cannot_be_searched_gets_an_explanation(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_offers_the_search_after_its_questions(void **state)
+static void a_lesson_offers_the_search_after_its_questions(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    (void)state;
     screen_enter(&lab->model, "lesson", lesson_numbered(lab, 9));
     for (uint32_t i = 0; i < QUESTIONS_MAX; i++)
         flow_of(&lab->model)->locked[i] = true;
@@ -353,12 +342,11 @@ static void a_lesson_offers_the_search_after_its_questions(void **state)
     close_lab(lab);
 }
 
-static void plain_mode_prints_the_whole_result_at_once(void **state)
+static void plain_mode_prints_the_whole_result_at_once(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     struct app_answer answer;
     char text[ANSWER_BYTES] = "";
-    (void)state;
     lab->model.slices = false;
     app_answer(&lab->model, "limit Ann 5, Bo 25", &answer);
     lab->model.screen->tell(&lab->model, &TEXT(text));
@@ -369,9 +357,8 @@ static void plain_mode_prints_the_whole_result_at_once(void **state)
     close_lab(lab);
 }
 
-static void tab_completes_the_command(void **state)
+static void tab_completes_the_command(void **)
 {
-    (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct screen *world = lab->model.screen;
     type(lab, ":lim");
@@ -385,11 +372,10 @@ static void tab_completes_the_command(void **state)
     close_lab(lab);
 }
 
-static void guesses_come_from_the_chat(void **state)
+static void guesses_come_from_the_chat(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct limit_guesses *guesses = &finder_of(&lab->model)->draft;
-    (void)state;
     type(lab, "m");
     for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
         paste_three(lab, format, "4만2천", "한 30?", "500/s");
@@ -417,9 +403,8 @@ static void guesses_come_from_the_chat(void **state)
     close_lab(lab);
 }
 
-static void a_connection_limit_is_lifted_with_one_enter(void **state)
+static void a_connection_limit_is_lifted_with_one_enter(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, rooms);
         const struct look *look = &lab->model.look;
@@ -447,14 +432,13 @@ static void a_connection_limit_is_lifted_with_one_enter(void **state)
     }
 }
 
-static void only_connection_limits_are_lifted_and_none_is_lowered(void **state)
+static void only_connection_limits_are_lifted_and_none_is_lowered(void **)
 {
     static struct limit_changes changes = {4,
                                            {{"db", "max_connections", "400", "100"},
                                             {"web", "maxThreads", "400", "200"},
                                             {"lb", "maxconn", "800000", "200000"},
                                             {"web", "nofile", "4096", "1024"}}};
-    (void)state;
     assert_true(raise_connection_limits(&changes));
     const char *const values[] = {"400", "400", "800000", "1048576"};
     for (uint32_t i = 0; i < changes.count; i++)
@@ -475,12 +459,11 @@ static const char *format_range(const struct lab *lab)
 }
 
 /* One slice of work every quarter of a second simulates a very slow machine. */
-static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
+static void a_slow_search_shows_its_bounds_and_every_activity(void **)
 {
     static const char *const stage_words[][LANGUAGES] = {
         [LIMIT_DIAGNOSING] = {"Finding bottleneck", "병목 찾는 중"},
         [LIMIT_VERIFYING] = {"Retesting", "재검증 중"}};
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, rooms);
         const struct finder *walk = finder_of(&lab->model);
@@ -525,9 +508,8 @@ static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
     }
 }
 
-static void the_progress_fits_beside_a_large_load(void **state)
+static void the_progress_fits_beside_a_large_load(void **)
 {
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, "machine a\nmachine b\nadd store cache on a\n"
                                                "add client users on b to=cache rate=1000000/s\n");
@@ -542,10 +524,9 @@ static void the_progress_fits_beside_a_large_load(void **state)
     }
 }
 
-static void the_chart_keeps_a_latency_that_rises(void **state)
+static void the_chart_keeps_a_latency_that_rises(void **)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop_world);
-    (void)state;
     type(lab, "m");
     limit_of(lab);
     assert_shows(lab,

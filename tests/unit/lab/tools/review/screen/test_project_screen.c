@@ -9,12 +9,11 @@ static void finish_work(struct lab *lab)
         ;
 }
 
-static void test_a_finding_is_listed_and_replayed(void **state)
+static void test_a_finding_is_listed_and_replayed(void **)
 {
     char compose[64];
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
-    (void)state;
     model->slices = true;
     assert_non_null(mkdtemp(folder));
     write_file("compose.yaml", "services:\n  sessions:\n    image: redis:7\n");
@@ -50,11 +49,10 @@ static void test_a_finding_is_listed_and_replayed(void **state)
     assert_int_equal(rmdir(folder), 0);
 }
 
-static void a_replay_ends_on_the_count_of_its_finding(void **state)
+static void a_replay_ends_on_the_count_of_its_finding(void **)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
-    (void)state;
     assert_true(open_item(model, OUTAGE_SOURCE_DIR "/tests/review/shop", 0));
     const struct review_counts counts = project_view_of(model)->review->findings[0].counts;
     assert_true(counts.failed > 0 && counts.unrelated_failed > 0);

@@ -25,12 +25,11 @@ static void draw_frame_after(struct lab *lab, struct rig *rig, uint64_t ms)
     update_time(&lab->model, FRAME_NS);
 }
 
-static void a_partition_shows_each_wait_but_never_the_payload(void **state)
+static void a_partition_shows_each_wait_but_never_the_payload(void **)
 {
     static struct rig rig;
     struct lab *lab = open_proxy_lab(&rig, LANGUAGE_EN);
     char expected[80];
-    (void)state;
     snprintf(expected, sizeof expected, "Point your app at 127.0.0.1:%u instead of 127.0.0.1:%u.",
              rig.port, rig.server_port);
     assert_shows(lab, expected);
@@ -63,13 +62,12 @@ static void a_partition_shows_each_wait_but_never_the_payload(void **state)
 }
 
 /* The proxy's screen has no world, so no key or size may access one. */
-static void every_key_works_at_every_size(void **state)
+static void every_key_works_at_every_size(void **)
 {
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}, {10, 30}};
     static struct rig rig;
     struct lab *lab = open_proxy_lab(&rig, LANGUAGE_KO);
     struct socket_pair connections[FAULT_PROXY_ROWS + 5];
-    (void)state;
     for (size_t i = 0; i < sizeof connections / sizeof *connections; i++)
         connections[i] = socket_pair_open(&rig);
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {

@@ -63,9 +63,8 @@ static struct lab *open_served(enum language language)
     return lab;
 }
 
-static void the_first_fault_waits_for_a_guess(void **state)
+static void the_first_fault_waits_for_a_guess(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "CLIENT", "SETNAME", "shop", NULL);
     send_from_app(lab, "SET", "order:1", "tea", NULL);
@@ -111,9 +110,8 @@ static void the_first_fault_waits_for_a_guess(void **state)
 }
 
 /* A large terminal has room to show the keys at risk, which would reveal the answer. */
-static void the_picture_waits_for_the_guess_too(void **state)
+static void the_picture_waits_for_the_guess_too(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
@@ -126,9 +124,8 @@ static void the_picture_waits_for_the_guess_too(void **state)
 }
 
 /* A user who had logged out is logged in again. */
-static void a_deleted_key_reappears_after_a_power_cut(void **state)
+static void a_deleted_key_reappears_after_a_power_cut(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "MSET", "cart", "tea", "session:ann", "x7", NULL);
     send_from_app(lab, "SAVE", NULL);
@@ -149,9 +146,8 @@ static void a_deleted_key_reappears_after_a_power_cut(void **state)
 }
 
 /* Keys that the app flushes itself are not lost. */
-static void a_flush_by_the_app_loses_no_key(void **state)
+static void a_flush_by_the_app_loses_no_key(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
     send_from_app(lab, "FLUSHALL", NULL);
@@ -162,9 +158,8 @@ static void a_flush_by_the_app_loses_no_key(void **state)
 }
 
 /* A key that is not on disk yet has not been lost. */
-static void a_pause_loses_no_key(void **state)
+static void a_pause_loses_no_key(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
     send_from_app(lab, "SET", "c", "3", NULL);
@@ -197,9 +192,8 @@ static void cut_and_restore_power(struct lab *lab)
                (struct external_app_input){.kind = EXTERNAL_APP_CONNECT, .number = 1, .to = redis});
 }
 
-static void each_fault_has_its_own_losses(void **state)
+static void each_fault_has_its_own_losses(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "SET", "order:1", "ann", NULL);
     cut_and_restore_power(lab);
@@ -222,9 +216,8 @@ static void each_fault_has_its_own_losses(void **state)
     close_lab(lab);
 }
 
-static void a_fault_before_the_first_write_has_no_result(void **state)
+static void a_fault_before_the_first_write_has_no_result(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     type(lab, "p");
     assert_shows(lab, "cache is not serving your app");
@@ -242,9 +235,8 @@ static void a_fault_before_the_first_write_has_no_result(void **state)
     close_lab(lab);
 }
 
-static void only_other_settings_are_offered(void **state)
+static void only_other_settings_are_offered(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     run(lab, "set cache appendonly=yes");
     send_from_app(lab, "SET", "a", "1", NULL);
@@ -257,9 +249,8 @@ static void only_other_settings_are_offered(void **state)
     close_lab(lab);
 }
 
-static void unsupported_commands_are_named(void **state)
+static void unsupported_commands_are_named(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
     send_from_app(lab, "AUTH", "secret", NULL);
@@ -279,9 +270,8 @@ static void unsupported_commands_are_named(void **state)
     close_lab(lab);
 }
 
-static void half_open_connections_are_counted(void **state)
+static void half_open_connections_are_counted(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "SUBSCRIBE", "chat", NULL);
     serving_of(&lab->model)->deaf = (struct serve_half_open){
@@ -292,9 +282,8 @@ static void half_open_connections_are_counted(void **state)
     close_lab(lab);
 }
 
-static void a_blocking_pop_is_not_reported_as_a_missing_response(void **state)
+static void a_blocking_pop_is_not_reported_as_a_missing_response(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "BLPOP", "jobs", "5", NULL);
     run(lab, "run 3s");
@@ -308,9 +297,8 @@ static void a_blocking_pop_is_not_reported_as_a_missing_response(void **state)
     close_lab(lab);
 }
 
-static void enter_reruns_with_the_aof(void **state)
+static void enter_reruns_with_the_aof(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "SET", "a", "1", NULL);
     run(lab, "run 3s");
@@ -324,9 +312,8 @@ static void enter_reruns_with_the_aof(void **state)
 }
 
 /* Some control characters are style marks inside the widgets, and would swallow the next byte. */
-static void control_characters_from_an_app_are_not_interpreted(void **state)
+static void control_characters_from_an_app_are_not_interpreted(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "SET", "k\016H%s", "\001tea", NULL);
     send_from_app(lab, "GET", "k\016H%s", NULL);
@@ -350,9 +337,8 @@ static void assert_nothing_is_cut(struct lab *lab)
     }
 }
 
-static void every_state_fits_every_size(void **state)
+static void every_state_fits_every_size(void **)
 {
-    (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     send_from_app(lab, "SET", "order:1", "tea", NULL);
     assert_nothing_is_cut(lab);

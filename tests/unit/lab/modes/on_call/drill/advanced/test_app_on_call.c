@@ -60,9 +60,8 @@ static struct lab *open_acknowledged_incident(void)
     return lab;
 }
 
-static void an_incident_can_be_played_by_keys(void **state)
+static void an_incident_can_be_played_by_keys(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     enter_line(lab, "tell lb-1 show stat");
     pass_seconds(lab, 10);
@@ -108,9 +107,8 @@ static void an_incident_can_be_played_by_keys(void **state)
     close_lab(lab);
 }
 
-static void every_typed_command_gets_a_response(void **state)
+static void every_typed_command_gets_a_response(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     enter_line(lab, "print api-2");
     pass_seconds(lab, 3);
@@ -126,9 +124,8 @@ static void every_typed_command_gets_a_response(void **state)
     close_lab(lab);
 }
 
-static void reading_costs_nothing_and_the_goal_shows_what_is_spent(void **state)
+static void reading_costs_nothing_and_the_goal_shows_what_is_spent(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     assert_false(drill_screen.listener->moves(&lab->model));
     assert_shows(lab, "clock stopped at +0:00");
@@ -151,9 +148,8 @@ static void run_line(struct lab *lab, const char *line)
     pass_seconds(lab, 5);
 }
 
-static void the_picture_shows_only_what_commands_have_found(void **state)
+static void the_picture_shows_only_what_commands_have_found(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(advanced_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/03-no-login", 0));
     pass_seconds(lab, 10);
@@ -182,9 +178,8 @@ static void the_picture_shows_only_what_commands_have_found(void **state)
     close_lab(lab);
 }
 
-static void commands_and_names_can_be_clicked(void **state)
+static void commands_and_names_can_be_clicked(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     page_resize(lab, 120, 40);
     page_click_on(lab, "lb-1 ─");
@@ -218,9 +213,8 @@ static void choose_command(struct lab *lab, const char *command)
     choose(lab, command);
 }
 
-static void an_incident_is_resolved_by_mouse_alone(void **state)
+static void an_incident_is_resolved_by_mouse_alone(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     choose_command(lab, "set");
     choose(lab, "lb-1");
@@ -245,11 +239,10 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
     close_lab(lab);
 }
 
-static void a_redis_setting_and_its_value_can_be_clicked(void **state)
+static void a_redis_setting_and_its_value_can_be_clicked(void **)
 {
     static const char *const words[] = {"redis-1", "CONFIG", "SET", "client-output-buffer-limit",
                                         "\"replica 1gb 512mb 120\""};
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     struct oncall *oncall = advanced_get_console(&lab->model);
     choose_command(lab, "tell");
@@ -265,9 +258,8 @@ static void a_redis_setting_and_its_value_can_be_clicked(void **state)
     close_lab(lab);
 }
 
-static void a_click_keeps_the_line_that_is_being_typed(void **state)
+static void a_click_keeps_the_line_that_is_being_typed(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     type(lab, "# my note");
     page_click_on(lab, "Wait 30 s");
@@ -285,9 +277,8 @@ static void a_click_keeps_the_line_that_is_being_typed(void **state)
     close_lab(lab);
 }
 
-static void korean_input_mode_gets_a_notice(void **state)
+static void korean_input_mode_gets_a_notice(void **)
 {
-    (void)state;
     struct oncall *oncall = open_test_oncall();
     drill_acknowledge(drill_of(oncall));
     assert_non_null(strstr(run_oncall_command(oncall, "노ㅙ lb-1"), "Korean input is on"));
@@ -295,9 +286,8 @@ static void korean_input_mode_gets_a_notice(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void undo_takes_back_a_change(void **state)
+static void undo_takes_back_a_change(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     run_line(lab, "stop api-2");
     page_click_on(lab, "undo");
@@ -325,11 +315,10 @@ static void assert_fits(struct lab *lab)
     }
 }
 
-static void no_text_is_truncated(void **state)
+static void no_text_is_truncated(void **)
 {
     static const char *const lines[] = {"show lb-1", "help", "start api-1", "", "wait", "escalate",
                                         "",          ""};
-    (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         type(lab, "c");
@@ -352,9 +341,8 @@ static void no_text_is_truncated(void **state)
     }
 }
 
-static void leaving_asks_for_confirmation_once(void **state)
+static void leaving_asks_for_confirmation_once(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     type(lab, "half a line");
     press(lab, KEY_CODE_ESCAPE);
@@ -368,9 +356,8 @@ static void leaving_asks_for_confirmation_once(void **state)
     close_lab(lab);
 }
 
-static void the_list_shows_only_symptoms(void **state)
+static void the_list_shows_only_symptoms(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "c");
     assert_shows(lab, "The site shows 502 again");
@@ -385,9 +372,8 @@ static void the_list_shows_only_symptoms(void **state)
     close_lab(lab);
 }
 
-static void two_digits_choose_an_incident(void **state)
+static void two_digits_choose_an_incident(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "c11");
     assert_non_null(strstr(page_row(lab, 2), "One in four requests hangs."));
@@ -397,9 +383,8 @@ static void two_digits_choose_an_incident(void **state)
     close_lab(lab);
 }
 
-static void escape_cancels_the_three_questions(void **state)
+static void escape_cancels_the_three_questions(void **)
 {
-    (void)state;
     struct lab *lab = open_acknowledged_incident();
     enter_line(lab, "#");
     assert_shows(lab, "Next");
@@ -415,9 +400,8 @@ static void escape_cancels_the_three_questions(void **state)
     close_lab(lab);
 }
 
-static void an_alert_shows_its_threshold(void **state)
+static void an_alert_shows_its_threshold(void **)
 {
-    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(advanced_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/01-error-pages", 0));
     pass_seconds(lab, 10);

@@ -147,9 +147,8 @@ static void play_retrospective(struct lab *lab, enum form format)
     assert_shows(lab, "jiyeon: reads the alert aloud"); /* The roles have rotated by one. */
 }
 
-static void an_incident_can_be_played_from_each_chat_format(void **state)
+static void an_incident_can_be_played_from_each_chat_format(void **)
 {
-    (void)state;
     for (int format = KAKAO; format <= DISCORD; format++) {
         struct lab *lab = open_paged_incident();
         repair_via_chat(lab, (enum form)format);
@@ -158,9 +157,8 @@ static void an_incident_can_be_played_from_each_chat_format(void **state)
     }
 }
 
-static void two_pasted_commands_both_run(void **state)
+static void two_pasted_commands_both_run(void **)
 {
-    (void)state;
     struct lab *lab = open_paged_incident();
     press(lab, KEY_CODE_ENTER);
     PASTE_CHAT(lab, NO_NAMES, "", "show api-2", "", "tell redis-1 PING", "", "start api-1");
@@ -174,9 +172,8 @@ static void two_pasted_commands_both_run(void **state)
     close_lab(lab);
 }
 
-static void the_questions_of_a_note_accept_a_pasted_chat(void **state)
+static void the_questions_of_a_note_accept_a_pasted_chat(void **)
 {
-    (void)state;
     for (int format = KAKAO; format <= NO_NAMES; format++) {
         struct lab *lab = open_paged_incident();
         press(lab, KEY_CODE_ENTER);
@@ -195,9 +192,8 @@ static void the_questions_of_a_note_accept_a_pasted_chat(void **state)
     }
 }
 
-static void the_meetings_participants_carry_over_to_on_call(void **state)
+static void the_meetings_participants_carry_over_to_on_call(void **)
 {
-    (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
@@ -219,14 +215,13 @@ static void the_meetings_participants_carry_over_to_on_call(void **state)
     place_remove(&location);
 }
 
-static void conversation_is_not_treated_as_a_command(void **state)
+static void conversation_is_not_treated_as_a_command(void **)
 {
     static const char *const notes[] = {"start with the balancer", "wait what is that",
                                         "over there it is red",    "restart api-1?",
                                         "restart api-1 할까요",    "show me the log"};
     static const char *const commands[] = {"show api-9", "wait 2m", "ping host-2",
                                            "add store r on host-1"};
-    (void)state;
     struct oncall *oncall = open_test_oncall();
     for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
         assert_int_equal(drill_chat_classify(drill_of(oncall), "minsu", notes[i]),
@@ -237,9 +232,8 @@ static void conversation_is_not_treated_as_a_command(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void no_prediction_is_requested_for_normal_graphs(void **state)
+static void no_prediction_is_requested_for_normal_graphs(void **)
 {
-    (void)state;
     struct oncall *oncall = open_test_oncall();
     drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "start api-1");
@@ -251,12 +245,11 @@ static void no_prediction_is_requested_for_normal_graphs(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
+static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **)
 {
     char error_text[512];
     struct error error;
     struct oncall_timeline_entry timeline[16];
-    (void)state;
     struct incident *incident =
         incident_open(OUTAGE_SOURCE_DIR "/on-call/02-now-and-then", LANGUAGE_EN, &TEXT(error_text));
     assert_non_null(incident);
@@ -278,11 +271,10 @@ static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
     drill_close(drill_of(oncall));
 }
 
-static void the_retrospective_can_share_the_incident(void **state)
+static void the_retrospective_can_share_the_incident(void **)
 {
     char folder[4096], name[ONCALL_FILE_BYTES], contents[8192] = "";
     struct error error;
-    (void)state;
     struct oncall *oncall = open_test_oncall();
     drill_acknowledge(drill_of(oncall));
     run_oncall_command(oncall, "set lb-1 to=api-2");

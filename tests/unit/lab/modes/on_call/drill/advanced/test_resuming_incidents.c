@@ -102,11 +102,10 @@ static void play_incident(const struct oncall_listing *incident)
     place_remove(&place);
 }
 
-static void every_incident_resumes_and_is_recorded_with_its_verdict(void **state)
+static void every_incident_resumes_and_is_recorded_with_its_verdict(void **)
 {
     static struct oncall_listing incidents[INCIDENTS];
     const char *only = getenv("OUTAGE_TEST_INCIDENT");
-    (void)state;
     assert_int_equal(oncall_list_incidents(incidents, INCIDENTS), INCIDENTS);
     for (int i = 0; i < INCIDENTS; i++) {
         if (only && strcmp(only, GROUPED(incidents[i].number)) != 0)
@@ -116,11 +115,10 @@ static void every_incident_resumes_and_is_recorded_with_its_verdict(void **state
     }
 }
 
-static void a_retrospective_resumes_and_another_seed_starts_afresh(void **state)
+static void a_retrospective_resumes_and_another_seed_starts_afresh(void **)
 {
     struct where place = place_make();
     struct lab *lab = open_address(&place, "#error-pages&seed=9");
-    (void)state;
     press(lab, KEY_CODE_ENTER);
     run_command(lab, "escalate");
     lab = kill_and_resume(lab, &place, "#error-pages&seed=9");

@@ -67,10 +67,9 @@ static void assert_caption(const struct drill *drill, const char *name)
     assert_string_equal(caption.name, name);
 }
 
-static void both_incidents_of_a_pair_open_alike(void **state)
+static void both_incidents_of_a_pair_open_alike(void **)
 {
     char openings[2][4 * DRILL_TEXT_BYTES];
-    (void)state;
     for (size_t i = 0; i < INCIDENT_COUNT; i++) {
         struct drill *drill = open_incident(incidents[i]);
         struct text opening = TEXT_CLEARED(openings[i % 2]);
@@ -89,10 +88,9 @@ static void both_incidents_of_a_pair_open_alike(void **state)
     }
 }
 
-static void the_picture_shows_only_what_commands_have_seen(void **state)
+static void the_picture_shows_only_what_commands_have_seen(void **)
 {
     struct drill *drill = open_incident("logins-fail");
-    (void)state;
     assert_picture(drill,
                    "[logins fail][not checked][not checked][not checked][not checked]------");
 
@@ -127,11 +125,10 @@ static void inspect_every_program(struct drill *drill)
     }
 }
 
-static void no_finding_outlives_its_cause(void **state)
+static void no_finding_outlives_its_cause(void **)
 {
     struct drill *drill = open_incident("site-down");
     char picture[DRILL_TEXT_BYTES];
-    (void)state;
     inspect_every_program(drill);
     append_picture(&TEXT_CLEARED(picture), drill);
     assert_non_null(strstr(picture, "[has errors]"));
@@ -154,10 +151,9 @@ static void no_finding_outlives_its_cause(void **state)
     drill_close(drill);
 }
 
-static void reading_starts_no_clock_and_undo_skips_it(void **state)
+static void reading_starts_no_clock_and_undo_skips_it(void **)
 {
     struct drill *drill = open_incident("site-down");
-    (void)state;
     type_line(drill, "ssh app-1");
     type_line(drill, "tail /var/log/chat.log");
     assert_false(drill_is_clock_running(drill));
@@ -176,10 +172,9 @@ static void reading_starts_no_clock_and_undo_skips_it(void **state)
     drill_close(drill);
 }
 
-static void relief_fails_and_the_repair_after_it_passes(void **state)
+static void relief_fails_and_the_repair_after_it_passes(void **)
 {
     struct drill *drill = open_incident("logins-fail-again");
-    (void)state;
     type_line(drill, "test");
     assert_caption(drill, "unrelieved");
 
@@ -194,10 +189,9 @@ static void relief_fails_and_the_repair_after_it_passes(void **state)
     drill_close(drill);
 }
 
-static void a_loss_fails_until_it_is_undone(void **state)
+static void a_loss_fails_until_it_is_undone(void **)
 {
     struct drill *drill = open_incident("logins-fail");
-    (void)state;
     type_line(drill, "ssh redis-1");
     type_line(drill, "rm /var/backups/redis/*; cp /var/lib/redis/dump.rdb /var/backups/redis");
     type_line(drill, "test");
@@ -225,11 +219,10 @@ static void assert_trail_shows_evidence(const struct drill *drill)
 }
 
 /* INCIDENT_WAIT_MINUTES also lets simulated time pass, which a learner can do only with `wait`. */
-static void each_repair_passes_after_an_hour_at_the_prompt(void **state)
+static void each_repair_passes_after_an_hour_at_the_prompt(void **)
 {
     const char *setting = getenv("INCIDENT_WAIT_MINUTES");
     unsigned right_positions = 0;
-    (void)state;
     for (size_t i = 0; i < INCIDENT_COUNT; i++) {
         struct drill *drill = open_incident(incidents[i]);
         type_variant(drill, "trail");

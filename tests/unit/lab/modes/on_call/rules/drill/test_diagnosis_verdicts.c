@@ -87,9 +87,8 @@ static void assert_remarks(const struct drill *drill, const char *expected)
     assert_string_equal(names, expected);
 }
 
-static void every_incident_restarts_redis_and_undo_takes_the_edit_back(void **state)
+static void every_incident_restarts_redis_and_undo_takes_the_edit_back(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof incidents / sizeof *incidents; i++) {
         struct drill *drill = open_repaired(incidents[i]);
         type_lines(drill, CONF("appendonly", "yes") "test");
@@ -103,9 +102,8 @@ static void every_incident_restarts_redis_and_undo_takes_the_edit_back(void **st
     }
 }
 
-static void every_incident_restarts_mysql_and_nginx_and_has_the_same_remarks(void **state)
+static void every_incident_restarts_mysql_and_nginx_and_has_the_same_remarks(void **)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof incidents / sizeof *incidents; i++) {
         struct drill *drill = open_repaired(incidents[i]);
         type_lines(drill, MYSQL("SET PERSIST_ONLY innodb_flush_log_at_trx_commit=0"));
@@ -120,7 +118,7 @@ static void every_incident_restarts_mysql_and_nginx_and_has_the_same_remarks(voi
     }
 }
 
-static void a_risky_setting_gets_its_remark(void **state)
+static void a_risky_setting_gets_its_remark(void **)
 {
     static const char *const rows[][2] = {
         {JAVA("-Xms1g -Xmx1g"), "unbounded "},
@@ -137,7 +135,6 @@ static void a_risky_setting_gets_its_remark(void **state)
          "nearly-full evicts rare-snapshots "},
         {REDIS("redis-cli CONFIG SET stop-writes-on-bgsave-error no"), "ignores-errors "},
         {REDIS("redis-cli CONFIG SET appendonly yes") CONF("save", "30 1"), ""}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct drill *drill = open_repaired("site-down");
         type_lines(drill, rows[i][0]);
@@ -147,7 +144,7 @@ static void a_risky_setting_gets_its_remark(void **state)
     }
 }
 
-static void a_failure_says_what_happened(void **state)
+static void a_failure_says_what_happened(void **)
 {
     static const char *const rows[][3] = {
         {"site-down", "", "the app keeps restarting"},
@@ -164,7 +161,6 @@ static void a_failure_says_what_happened(void **state)
         {"chat-lags", "redis-cli -h redis-1 EXPIRE k:1 60", "shortened a session's TTL"},
         {"chat-lags", REDIS("pkill -9 redis"), "before it had saved"},
         {"chat-lags-again", APP("systemctl restart chat; wait"), "late during the test"}};
-    (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct drill *drill = open_incident(rows[i][0]);
         type_lines(drill, rows[i][1]);
@@ -174,11 +170,10 @@ static void a_failure_says_what_happened(void **state)
     }
 }
 
-static void undo_takes_back_the_setting_that_lost_sessions_in_the_test(void **state)
+static void undo_takes_back_the_setting_that_lost_sessions_in_the_test(void **)
 {
     char value[NAME_BYTES];
     struct drill *drill = open_incident("logins-fail");
-    (void)state;
     type_lines(drill, REDIS("redis-cli CONFIG SET stop-writes-on-bgsave-error no\n"
                             "redis-cli CONFIG REWRITE") "test");
     assert_headline(drill, "unsaved sessions");
@@ -190,19 +185,17 @@ static void undo_takes_back_the_setting_that_lost_sessions_in_the_test(void **st
     drill_close(drill);
 }
 
-static void undo_takes_back_a_kill_whose_loss_appears_in_the_test(void **state)
+static void undo_takes_back_a_kill_whose_loss_appears_in_the_test(void **)
 {
     struct drill *drill = open_repaired("site-down");
-    (void)state;
     type_lines(drill, REDIS("pkill -9 redis") "test\nundo");
     assert_transcript(drill, "before `pkill -9 redis`");
     drill_close(drill);
 }
 
-static void the_caption_explains_a_restart_during_the_test(void **state)
+static void the_caption_explains_a_restart_during_the_test(void **)
 {
     struct drill *drill = open_repaired("site-down");
-    (void)state;
     type_lines(drill, "wait");
     assert_true(drill_submit_line(drill, "test"));
     while (drill_is_served(drill) && drill_busy(drill))
@@ -213,10 +206,9 @@ static void the_caption_explains_a_restart_during_the_test(void **state)
     drill_close(drill);
 }
 
-static void the_evidence_agrees_with_the_endings(void **state)
+static void the_evidence_agrees_with_the_endings(void **)
 {
     struct drill *drill = open_incident("logins-fail-again");
-    (void)state;
     type_lines(drill, REDIS("redis-cli SCAN 0\nredis-cli TTL session:5b1f09c4"));
     assert_transcript(drill, "\"session:f9568375\"");
     assert_transcript(drill, "(integer) 431");
@@ -235,11 +227,10 @@ static void the_evidence_agrees_with_the_endings(void **state)
     drill_close(drill);
 }
 
-static void an_include_reads_only_shared_rules(void **state)
+static void an_include_reads_only_shared_rules(void **)
 {
     static const char *const names[] = {"chat", "chat/none", "../drills/aof/world", "chat/../x"};
     struct drill *drill = open_incident("site-down");
-    (void)state;
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         struct error error = {0};
         assert_null(drill_shared_read(drill, names[i], &error));

@@ -57,10 +57,9 @@ static void assert_state(const struct drill *drill, const struct description *ex
     assert_string_equal(actual.text, expected->text);
 }
 
-static void enter_adapts_the_command_to_the_host_and_the_prompt(void **state)
+static void enter_adapts_the_command_to_the_host_and_the_prompt(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     assert_enter_fills(drill, "");
     assert_enter_fills(drill, "redis-cli CONFIG SET appendonly yes");
     type_line(drill, "ssh app-1");
@@ -77,10 +76,9 @@ static void enter_adapts_the_command_to_the_host_and_the_prompt(void **state)
     drill_close(drill);
 }
 
-static void saving_output_is_no_change_in_an_incident(void **state)
+static void saving_output_is_no_change_in_an_incident(void **)
 {
     struct drill *drill = open_drill("site-down");
-    (void)state;
     type_line(drill, "ssh app-1");
     type_line(drill, "free > memory.txt");
     assert_int_equal(drill_undo_count(drill), 0);
@@ -89,10 +87,9 @@ static void saving_output_is_no_change_in_an_incident(void **state)
     drill_close(drill);
 }
 
-static void enter_leaves_several_logins_one_by_one(void **state)
+static void enter_leaves_several_logins_one_by_one(void **)
 {
     struct drill *drill = open_drill("reuse");
-    (void)state;
     for (unsigned i = 0; i < 3; i++)
         type_line(drill, "ssh app-1");
     assert_enter_fills(drill, "");
@@ -104,10 +101,9 @@ static void enter_leaves_several_logins_one_by_one(void **state)
     drill_close(drill);
 }
 
-static void the_clock_stops_when_nothing_is_in_progress(void **state)
+static void the_clock_stops_when_nothing_is_in_progress(void **)
 {
     struct drill *idle = open_drill("aof"), *prompt = open_drill("aof");
-    (void)state;
     assert_false(drill_advance(idle, 3600 * SECOND_NS));
     type_line(idle, "redis-cli CONFIG SET appendonly yes");
     for (unsigned frame = 0; frame < 100000; frame++)
@@ -120,10 +116,9 @@ static void the_clock_stops_when_nothing_is_in_progress(void **state)
     drill_close(prompt);
 }
 
-static void undo_returns_to_before_the_mistake(void **state)
+static void undo_returns_to_before_the_mistake(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "cd /var/lib/redis; redis-cli");
     struct description before = describe(drill);
     type_line(drill, "DEL k:1");
@@ -135,10 +130,9 @@ static void undo_returns_to_before_the_mistake(void **state)
     drill_close(drill);
 }
 
-static void a_test_that_has_failed_is_not_offered_again(void **state)
+static void a_test_that_has_failed_is_not_offered_again(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "redis-cli CONFIG SET appendonly yes; wait; redis-cli CONFIG REWRITE");
     type_line(drill, "echo 'min-replicas-to-write 1' >> /etc/redis/redis.conf");
     assert_enter_fills(drill, "test");
@@ -153,11 +147,10 @@ static void a_test_that_has_failed_is_not_offered_again(void **state)
     drill_close(drill);
 }
 
-static void a_command_that_keeps_failing_is_not_offered_again(void **state)
+static void a_command_that_keeps_failing_is_not_offered_again(void **)
 {
     struct drill *drill = open_drill("aof");
     struct description before = describe(drill);
-    (void)state;
     type_line(drill, "pkill -STOP redis-server");
     type_line(drill, "redis-cli CONFIG SET appendonly yes");
     assert_true(drill->line.failed && !drill->line.is_refused);
@@ -168,14 +161,13 @@ static void a_command_that_keeps_failing_is_not_offered_again(void **state)
     drill_close(drill);
 }
 
-static void a_refused_line_changes_nothing(void **state)
+static void a_refused_line_changes_nothing(void **)
 {
     static const char *const lines[] = {
         "wait 601",          "sleep 1h",           "wait -1", "undo", "rewind 0s",
         "power-cut redis-1", "echo {1..999999999}"};
     struct drill *drill = open_drill("aof");
     struct description before = describe(drill);
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         type_line(drill, lines[i]);
         assert_true(drill->line.is_refused);
@@ -184,7 +176,7 @@ static void a_refused_line_changes_nothing(void **state)
     drill_close(drill);
 }
 
-static void routes_that_hide_their_damage_fail(void **state)
+static void routes_that_hide_their_damage_fail(void **)
 {
     static const char *const routes[][2] = {
         {"ssh app-1 systemctl stop orders; sleep 40; ssh app-1 systemctl start orders",
@@ -195,7 +187,6 @@ static void routes_that_hide_their_damage_fail(void **state)
         {"echo 'maxmemory 1120kb' >> /etc/redis/redis.conf", "nearly-full"},
         {"redis-cli CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru; sleep 1", "deleted"},
         {"chmod 500 /var/lib/redis", "access"}};
-    (void)state;
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
         struct drill *drill = open_drill("aof");
         type_line(drill, "redis-cli CONFIG SET appendonly yes; wait; redis-cli CONFIG REWRITE");
@@ -218,7 +209,7 @@ static void press_enter_until(struct drill *drill, const char *caption)
     }
 }
 
-static void routes_that_prepare_the_next_outage_fail(void **state)
+static void routes_that_prepare_the_next_outage_fail(void **)
 {
     static const char *const routes[][3] = {
         {"cluster", "redis-cli -h redis-4 CONFIG SET cluster-replica-no-failover yes",
@@ -229,7 +220,6 @@ static void routes_that_prepare_the_next_outage_fail(void **state)
         {"sentinel", "ssh redis-3 'echo appendonly yes > /etc/redis/redis.conf'", "broken-file"},
         {"sentinel", "ssh redis-3 'sed -i /mymaster/d /etc/redis/sentinel.conf'", "broken-file"},
         {"sentinel", "ssh redis-3 rm /etc/redis/redis.conf", "broken-file"}};
-    (void)state;
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
         struct drill *drill = open_drill(routes[i][0]);
         press_enter_until(drill, "ready");
@@ -241,10 +231,9 @@ static void routes_that_prepare_the_next_outage_fail(void **state)
     }
 }
 
-static void enter_takes_back_a_harmful_edit(void **state)
+static void enter_takes_back_a_harmful_edit(void **)
 {
     struct drill *drill = open_drill("reuse");
-    (void)state;
     type_line(drill,
               "sed -i '/proxy_pass/a proxy_read_timeout 10ms;' /etc/nginx/sites-enabled/default");
     type_line(drill, "systemctl reload nginx");
@@ -252,10 +241,9 @@ static void enter_takes_back_a_harmful_edit(void **state)
     drill_close(drill);
 }
 
-static void an_overwritten_order_is_lost_once(void **state)
+static void an_overwritten_order_is_lost_once(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     press_enter_until(drill, "ready");
     type_line(drill, "redis-cli SET k:1 a; redis-cli SET k:1 b");
     type_line(drill, "redis-cli SET k:2 a; redis-cli DEL k:2");
@@ -265,29 +253,26 @@ static void an_overwritten_order_is_lost_once(void **state)
 }
 
 /* Real Redis also loses 221 orders here, because its snapshot restores the overwritten one. */
-static void an_overwrite_that_the_crash_undoes_is_no_loss(void **state)
+static void an_overwrite_that_the_crash_undoes_is_no_loss(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "redis-cli SET k:1 x");
     drill_finish(drill);
     assert_int_equal(drill_get_total(drill, DRILL_LOST), 221);
     drill_close(drill);
 }
 
-static void orders_that_were_never_restored_count_as_lost(void **state)
+static void orders_that_were_never_restored_count_as_lost(void **)
 {
     struct drill *drill = open_drill("backup");
-    (void)state;
     drill_finish(drill);
     assert_true(drill_get_total(drill, DRILL_LOST) >= 1000);
     drill_close(drill);
 }
 
-static void timeout_ends_only_its_own_command(void **state)
+static void timeout_ends_only_its_own_command(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "timeout 1 redis-cli --rdb a.rdb");
     assert_true(drill->line.failed);
     assert_true(drill_now(drill) < drill->login_ns + 2 * SECOND_NS);
@@ -330,7 +315,7 @@ static void assert_check_reports(const char *rules, const char *expected)
         fail_msg("%s: expected \"%s\" in\n%s", rules, expected, problems);
 }
 
-static void the_check_names_each_problem_with_its_position(void **state)
+static void the_check_names_each_problem_with_its_position(void **)
 {
     static const char *const cases[][2] = {
         {"stpe a", ":8:1: invalid value `stpe`"},
@@ -360,7 +345,6 @@ static void the_check_names_each_problem_with_its_position(void **state)
         {"", "`missing.md`"},
         {"", ":4:1: Enter alone does not finish"},
         {"", "ko.md:4:1: a line is missing; add `- g: ...`"}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         assert_check_reports(cases[i][0], cases[i][1]);
 }
@@ -452,10 +436,9 @@ static void play_random_lines(const char *name)
     drill_close(drill);
 }
 
-static void a_correction_after_a_failed_test_is_tested_again(void **state)
+static void a_correction_after_a_failed_test_is_tested_again(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "test");
     assert_true(drill_get_total(drill, DRILL_LOST) > 0);
     type_line(drill, "redis-cli INFO persistence");
@@ -475,10 +458,9 @@ static void a_correction_after_a_failed_test_is_tested_again(void **state)
     drill_close(drill);
 }
 
-static void a_correction_that_was_undone_is_not_tested(void **state)
+static void a_correction_that_was_undone_is_not_tested(void **)
 {
     struct drill *drill = open_drill("aof");
-    (void)state;
     type_line(drill, "test");
     type_line(drill, "redis-cli CONFIG SET appendonly yes; wait");
     type_line(drill, "redis-cli CONFIG REWRITE");
@@ -489,13 +471,12 @@ static void a_correction_that_was_undone_is_not_tested(void **state)
 }
 
 /* DRILL_SEEDS sets the number of seeds, and DRILL_TRACE prints the lines. */
-static void random_lines_end_and_undo_restores_the_digest(void **state)
+static void random_lines_end_and_undo_restores_the_digest(void **)
 {
     static struct drill_listing drills[DRILLS_MAX];
     const char *setting = getenv("DRILL_SEEDS");
     uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 1;
     uint32_t count = drill_list(drills, DRILLS_MAX);
-    (void)state;
 
     /* Incidents take long, so they are played only with DRILL_SEEDS. */
     for (uint32_t i = count; !setting && i-- > 0;)
@@ -515,9 +496,8 @@ static void random_lines_end_and_undo_restores_the_digest(void **state)
         free(pool[--pool_count]);
 }
 
-static void a_pass_ticks_every_step(void **state)
+static void a_pass_ticks_every_step(void **)
 {
-    (void)state;
     struct drill *drill = open_drill("aof");
     type_line(drill, "redis-cli CONFIG SET appendonly yes");
     type_line(drill, "redis-cli CONFIG REWRITE");

@@ -169,12 +169,11 @@ static unsigned follow_checklists(const char *id)
     return problems;
 }
 
-static void each_drill_is_passed_by_its_own_checklists(void **state)
+static void each_drill_is_passed_by_its_own_checklists(void **)
 {
     static struct drill_listing drills[DRILLS_MAX];
     const uint32_t count = drill_list(drills, DRILLS_MAX);
     unsigned problems = 0;
-    (void)state;
     assert_true(count > 0);
 
     for (uint32_t i = 0; i < count; i++)

@@ -61,10 +61,9 @@ static void run_lines(struct drill *drill, const char *lines, struct text *outpu
     }
 }
 
-static void commands_run_whole_or_not_at_all(void **state)
+static void commands_run_whole_or_not_at_all(void **)
 {
     char output[2048];
-    (void)state;
     struct drill *drill = drill_open("aof", &(struct oncall_options){0}, &TEXT(output));
     assert_non_null(drill);
     for (size_t i = 0; i < sizeof dialogue / sizeof *dialogue; i++) {
