@@ -326,6 +326,18 @@ static void a_file_and_its_export_give_the_same_records_once(void **)
     }
 }
 
+static void the_present_format_opens_unchanged(void **)
+{
+    struct where opened = copy_file(RELEASED "progress-0.16.0.db");
+    struct where imported = import_text(RELEASED "progress-0.16.0.txt");
+    char *released = read_released(RELEASED "progress-0.16.0.txt");
+    assert_exports(&opened, released);
+    assert_exports(&imported, released);
+    free(released);
+    place_remove(&opened);
+    place_remove(&imported);
+}
+
 static void ticks_and_unfinished_lessons_come_back(void **)
 {
     struct where place = copy_file(RELEASED "progress-6.db");
@@ -515,6 +527,7 @@ int main(void)
         cmocka_unit_test(an_old_exit_still_returns_to_the_first_host),
         cmocka_unit_test(old_hashes_and_outcomes_get_their_present_records),
         cmocka_unit_test(a_file_and_its_export_give_the_same_records_once),
+        cmocka_unit_test(the_present_format_opens_unchanged),
         cmocka_unit_test(ticks_and_unfinished_lessons_come_back),
         cmocka_unit_test(a_kill_or_a_full_disk_at_any_write_loses_nothing),
         cmocka_unit_test(processes_that_open_an_old_file_at_once_migrate_it_once),

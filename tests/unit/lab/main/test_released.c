@@ -146,6 +146,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
          "Customers call: their order ends with an error."},
         {"0.15.0", "094f39776c5d21d2a43377da924d17901e80ce3b4a0458b3d40947a29aecfdab",
          "Logins hang, and then fail."},
+        {"0.16.0", "ff82f53d4a28f55de45145ab254ed8547601622534a29f86ff6e532106261e7c",
+         "Pages fail to load and show an error."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
         struct where place = released_copy();
