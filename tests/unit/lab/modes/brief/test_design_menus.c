@@ -268,8 +268,8 @@ static void describe_settings(struct text *out, const struct world *world, uint3
 static void describe_host(struct text *out, const struct world *world, uint32_t host)
 {
     describe_settings(out, world, host);
-    for (int kind = 1; kind < KIND_COUNT; kind++)
-        for (uint32_t id = 0; (id = component_next(world, id, (enum kind_id)kind)) != 0;)
+    for (enum kind_id kind = 1; kind < KIND_COUNT; kind++)
+        for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
             if (component_at(world, id)->machine == host)
                 text_printf(out, " runs %s", catalog[kind]->name);
 }
