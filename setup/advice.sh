@@ -65,6 +65,5 @@ install_drill_programs() {
     install_packages e2fsprogs curl netcat-openbsd
     unpack_packages redis-server redis-sentinel
     # Debian 12 has Redis 7.0.
-    fetch_conda_packages redis8 'redis-server>=8,<9' ||
-        echo "Redis 8 is not available (it needs micromamba, mamba or conda), so the checklists run only on Debian's Redis." >&2
+    fetch_conda_packages redis8 'redis-server>=8,<9'
 }

@@ -2,8 +2,6 @@
 # Packages that would start a service are only unpacked, below $OUTAGE_SERVERS, whose bin/ then has every program.
 
 export OUTAGE_SERVERS=${OUTAGE_SERVERS:-$here/build/servers}
-ERLANG_PACKAGES="erlang-base erlang-asn1 erlang-crypto erlang-eldap erlang-inets erlang-mnesia erlang-os-mon erlang-parsetools
-    erlang-public-key erlang-runtime-tools erlang-ssl erlang-syntax-tools erlang-tools erlang-xmerl"
 
 # unpack_packages PACKAGE...: extracts Debian packages into $OUTAGE_SERVERS/debian, without their dependencies or services.
 unpack_packages() {
@@ -25,37 +23,37 @@ provide() {
     mv "$OUTAGE_SERVERS/bin/$1.new" "$OUTAGE_SERVERS/bin/$1"
 }
 
-# fetch_conda_packages NAME PACKAGE...: installs from conda-forge into $OUTAGE_SERVERS/NAME, or fails if no client is installed.
+# fetch_conda_packages NAME PACKAGE...: installs from conda-forge into $OUTAGE_SERVERS/NAME, or exits.
 fetch_conda_packages() {
-    local prefix="$OUTAGE_SERVERS/$1" conda
+    local prefix="$OUTAGE_SERVERS/$1"
     shift
     [ ! -e "$prefix/complete" ] || return 0
-    conda=$(command -v micromamba || command -v mamba || command -v conda) || return 1
+    if ! command -v micromamba >/dev/null; then
+        echo "This needs micromamba on the PATH, to install $* from conda-forge." >&2
+        exit 2
+    fi
+
     echo "Installing from conda-forge into $prefix: $*" >&2
     rm -rf "$prefix"
-    "$conda" create -y -p "$prefix" --override-channels -c conda-forge "$@" >"$prefix.log" 2>&1 && touch "$prefix/complete"
-}
-
-# Debian 12 has only Compose 1. Without conda, the checks that need Compose report that they skip it.
-install_compose() {
-    fetch_conda_packages compose 'docker-compose>=2.24' || true
-}
-
-# `mysql-initialize FOLDER` creates a data folder in which root has no password.
-install_mysql() {
     mkdir -p "$OUTAGE_SERVERS"
-    # Debian has no MySQL.
-    if fetch_conda_packages mysql mysql-server=8.4 mysql-client=8.4; then
-        provide mysqld 'exec "$servers/mysql/bin/mysqld" "$@"'
-        provide mysql 'exec "$servers/mysql/bin/mysql" "$@"'
-        provide mysql-initialize 'exec "$servers/mysql/bin/mysqld" --no-defaults --initialize-insecure --user="$(id -un)" --datadir="$1"'
-        return
+    if ! micromamba create -y -p "$prefix" --override-channels -c conda-forge "$@" >"$prefix.log" 2>&1; then
+        echo "micromamba could not install $*, and $prefix.log says why." >&2
+        exit 2
     fi
-    echo "MySQL 8 is not available (it needs micromamba, mamba or conda), so MariaDB replaces it." >&2
-    install_packages mariadb-server-core mariadb-client-core
-    provide mysqld 'exec /usr/sbin/mariadbd "$@"'
-    provide mysql 'exec /usr/bin/mariadb "$@"'
-    provide mysql-initialize 'exec mariadb-install-db --no-defaults --auth-root-authentication-method=normal --force --skip-test-db --datadir="$1"'
+    touch "$prefix/complete"
+}
+
+# Debian 12 has only Compose 1.
+install_compose() {
+    fetch_conda_packages compose 'docker-compose>=2.24'
+}
+
+# Debian has no MySQL. `mysql-initialize FOLDER` creates a data folder in which root has no password.
+install_mysql() {
+    fetch_conda_packages mysql mysql-server=8.4 mysql-client=8.4
+    provide mysqld 'exec "$servers/mysql/bin/mysqld" "$@"'
+    provide mysql 'exec "$servers/mysql/bin/mysql" "$@"'
+    provide mysql-initialize 'exec "$servers/mysql/bin/mysqld" --no-defaults --initialize-insecure --user="$(id -un)" --datadir="$1"'
 }
 
 install_redis() {
@@ -65,18 +63,15 @@ install_redis() {
     provide redis-cli 'exec /usr/bin/redis-cli "$@"'
 }
 
+# Debian 12 has RabbitMQ 3.10, whose defaults differ from the lab's.
 install_rabbitmq() {
     local program
-    install_packages libsctp1 procps
-    # shellcheck disable=SC2086
-    unpack_packages rabbitmq-server $ERLANG_PACKAGES
-    # Debian's own launcher only looks in /usr/lib/erlang.
-    provide erl 'export ROOTDIR=$servers/debian/usr/lib/erlang EMU=beam PROGNAME=erl
-export BINDIR=$(echo "$ROOTDIR"/erts-*/bin)
-exec "$BINDIR/erlexec" "$@"'
-    provide epmd 'exec "$servers/debian/usr/lib/erlang/bin/epmd" "$@"'
+    install_packages procps
+    fetch_conda_packages rabbitmq rabbitmq-server=4.2
+    provide epmd 'exec "$servers/rabbitmq/bin/epmd" "$@"'
+    # The package's own launchers would leave the test's folder for one that all nodes share.
     for program in rabbitmq-server rabbitmqctl; do
-        provide $program 'PATH=$servers/bin:$PATH exec "$servers/debian/usr/lib/rabbitmq/bin/'$program'" "$@"'
+        provide $program 'PATH=$servers/rabbitmq/bin:$PATH exec "$servers/rabbitmq/lib/rabbitmq/sbin/'$program'" "$@"'
     done
 }
 

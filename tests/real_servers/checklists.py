@@ -126,7 +126,7 @@ ChecklistFunction = Callable[[Workspace, Lab, RedisBuild], None]
 
 
 def followed(subject: str, *blocks: str, quick: bool = True) -> Callable[[ChecklistFunction], ChecklistFunction]:
-    """Registers a check of these checklists for each installed build. It runs as root, beside others.
+    """Registers a check of these checklists for each build. It runs as root, beside others.
 
     `./check drills SUBJECT` runs it, and CI runs the quick ones.
     """
@@ -140,8 +140,7 @@ def followed(subject: str, *blocks: str, quick: bool = True) -> Callable[[Checkl
 
     def register(function: ChecklistFunction) -> ChecklistFunction:
         register_build(function, DEBIAN_REDIS)
-        if (REDIS_8.prefix / "complete").exists():
-            register_build(function, REDIS_8)
+        register_build(function, REDIS_8)
         return function
 
     return register

@@ -69,12 +69,11 @@ def initialize_mysql(workspace: Workspace) -> Path:
 
 
 class MySql:
-    """MySQL 8, or MariaDB where setup/spring.sh could not get it. `options` are those of mysqld."""
+    """MySQL 8.4. `options` are those of mysqld."""
 
     def __init__(self, workspace: Workspace, *options: str) -> None:
         self.workspace = workspace
         self.port = workspace.port()
-        self.is_mariadb = "MariaDB" in workspace.run("mysqld", "--version")
         self._numbers = itertools.count(1)
         data = Path(tempfile.mkdtemp(prefix="mysql-", dir=workspace.folder))
         shutil.copytree(workspace.shared(initialize_mysql), data, dirs_exist_ok=True)

@@ -26,8 +26,7 @@ def open_report(report: Session) -> None:
 @check("16.1")
 def innodb_trx_names_the_blocker_of_a_migration(workspace: Workspace, block: str) -> None:
     report, newer, migration = connect(workspace, 3)
-    default_days = 1 if workspace.shared(MySql).is_mariadb else 365
-    expect_equal(migration.value("SELECT @@lock_wait_timeout"), str(default_days * 86400), "the default timeout")
+    expect_equal(migration.value("SELECT @@lock_wait_timeout"), str(365 * 86400), "the default timeout")
     open_report(report)
     # trx_started counts whole seconds.
     newer.run("DO SLEEP(1.1); START TRANSACTION WITH CONSISTENT SNAPSHOT")
@@ -80,7 +79,7 @@ def the_strictest_flush_settings_are_the_default(workspace: Workspace, block: st
     [session] = connect(workspace, 1)
     output = session.run(block)
     expect_match("^" + setting.replace("=", "\t") + "$", output)
-    expect_match(f"^sync_binlog\t{0 if workspace.shared(MySql).is_mariadb else 1}$", output)
+    expect_match("^sync_binlog\t1$", output)
     session.run(f"SET GLOBAL {setting}")
 
 
@@ -91,7 +90,7 @@ def the_flush_setting_decides_whether_each_commit_fsyncs(workspace: Workspace, d
     [session] = server.sessions(workspace, 1)
     session.run("CREATE TABLE orders (id SERIAL)")
     commits = 200
-    counters = ("Innodb_log_writes", "Innodb_data_fsyncs" if server.is_mariadb else "Innodb_os_log_fsyncs")
+    counters = ("Innodb_log_writes", "Innodb_os_log_fsyncs")
 
     def read_counters() -> list[int]:
         return [int(session.value(f"SHOW GLOBAL STATUS LIKE '{name}'")) for name in counters]
@@ -107,15 +106,10 @@ def the_flush_setting_decides_whether_each_commit_fsyncs(workspace: Workspace, d
 def start_semi_sync(workspace: Workspace) -> tuple[MySql, MySql]:
     source, replica = MySql(workspace), MySql(workspace)
     on_source, on_replica = source.session(), replica.session()
-    if source.is_mariadb:
-        on_source.run("SET GLOBAL rpl_semi_sync_master_enabled = ON")
-        on_replica.run("SET GLOBAL rpl_semi_sync_slave_enabled = ON")
-        on_replica.run(f"CHANGE MASTER TO MASTER_HOST = '{LOOPBACK}', MASTER_PORT = {source.port}, MASTER_USER = 'root'")
-    else:
-        expect_equal(on_source.run("SHOW STATUS LIKE 'Rpl_semi_sync%'"), "", "the status without the plugin")
-        for session, role in ((on_source, "source"), (on_replica, "replica")):
-            session.run(f"INSTALL PLUGIN rpl_semi_sync_{role} SONAME 'semisync_{role}.so'; SET GLOBAL rpl_semi_sync_{role}_enabled = ON")
-        on_replica.run(f"CHANGE REPLICATION SOURCE TO SOURCE_HOST = '{LOOPBACK}', SOURCE_PORT = {source.port}, SOURCE_USER = 'root'")
+    expect_equal(on_source.run("SHOW STATUS LIKE 'Rpl_semi_sync%'"), "", "the status without the plugin")
+    for session, role in ((on_source, "source"), (on_replica, "replica")):
+        session.run(f"INSTALL PLUGIN rpl_semi_sync_{role} SONAME 'semisync_{role}.so'; SET GLOBAL rpl_semi_sync_{role}_enabled = ON")
+    on_replica.run(f"CHANGE REPLICATION SOURCE TO SOURCE_HOST = '{LOOPBACK}', SOURCE_PORT = {source.port}, SOURCE_USER = 'root'")
     on_replica.run("START REPLICA")
     workspace.wait(lambda: on_source.value("SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'") == "1", "the replica to connect")
     return source, replica
@@ -124,22 +118,20 @@ def start_semi_sync(workspace: Workspace) -> tuple[MySql, MySql]:
 @check("17.2", "17 rpl_semi_sync_source_timeout=10000", "17 rpl_semi_sync_source_timeout=60000", slow=True)
 def semi_sync_waits_only_until_its_timeout(workspace: Workspace, block: str, default: str, longer: str) -> None:
     source, replica = start_semi_sync(workspace)
-    role = "master" if source.is_mariadb else "source"
-    default, longer = default.replace("source", role), longer.replace("source", role)
     orders, observer = source.sessions(workspace, 2)
     on_replica = replica.session()
     orders.run("CREATE TABLE orders (id INT PRIMARY KEY)")
     expect_equal(observer.value(f"SELECT @@{default}"), "1", f"whether {default} is the default")
-    expect_match(f"^Rpl_semi_sync_{role}_status\tON$", observer.run(block))
+    expect_match("^Rpl_semi_sync_source_status\tON$", observer.run(block))
 
     # A frozen source is a dead link to the replica, which still reports no lag.
-    lag = f"Seconds_Behind_{role.title()}"
+    lag = "Seconds_Behind_Source"
     workspace.wait(lambda: on_replica.rows("SHOW REPLICA STATUS")[0][lag] == "0", "the replica to catch up")
     source.process.pause()
     workspace.sleep(2)
     header, row = (line.split("\t") for line in on_replica.run(block).splitlines()[-2:])
     expect_equal(row[header.index(lag)], "0", lag)
-    expect_equal(on_replica.value(f"SELECT @@{'slave' if source.is_mariadb else 'replica'}_net_timeout"), "60", "the seconds until it notices")
+    expect_equal(on_replica.value("SELECT @@replica_net_timeout"), "60", "the seconds until it notices")
     source.process.resume()
 
     observer.run(f"SET GLOBAL {longer}")
@@ -155,7 +147,7 @@ def semi_sync_waits_only_until_its_timeout(workspace: Workspace, block: str, def
     start = time.monotonic()
     orders.run("INSERT INTO orders VALUES (2)")
     expect(time.monotonic() - start >= 9.9, "the commit did not wait for the timeout")
-    expect_match(f"^Rpl_semi_sync_{role}_status\tOFF$", observer.run(block))
+    expect_match("^Rpl_semi_sync_source_status\tOFF$", observer.run(block))
 
 
 @check("09 CREATE INDEX ... ON message (...)", lesson="24")

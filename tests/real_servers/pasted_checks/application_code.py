@@ -42,10 +42,6 @@ def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis
     properties = workspace.fill(timeout, {"200ms": "20s"}) + step_code(lab, "ten-connections freed jpa-open-in-view 1") + more_yaml
     options = [f"-Dspring.datasource.url=jdbc:mysql://{LOOPBACK}:{mysql.port}/{sql.value('SELECT DATABASE()')}?sslMode=DISABLED",
                "-Dspring.datasource.username=root", f"-Dspring.data.redis.url=redis://{redis.address}"]
-    if mysql.is_mariadb:
-        # MySQL's driver reports MariaDB as MySQL 5.5, so Hibernate would choose the wrong dialect.
-        options += ["-Dspring.jpa.properties.jakarta.persistence.database-product-name=MariaDB",
-                    "-Dspring.jpa.properties.hibernate.boot.allow_jdbc_metadata_access=false"]
     return SpringApp(workspace, classes, JARS, properties, options)
 
 

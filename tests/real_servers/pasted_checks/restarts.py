@@ -24,9 +24,6 @@ class Leak {
 
 @pasted("", "restart-policy")
 def compose_reads_the_restart_policy(workspace: Workspace, lab: Lab) -> None:
-    if not COMPOSE.exists():
-        print("skipped Compose: docker-compose could not be installed, which needs micromamba, mamba or conda")
-        return
     [yaml] = code_of(read_blocks(lab.program, "restart-policy"), "yaml")
     for text, policy in (("", None), (yaml, "unless-stopped")):
         workspace.write("compose.yaml", f"services:\n  shop:\n    image: shop\n{text}")

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import outage.support.Lab;
-import outage.support.MySql;
 
 /** Compares the statements and the row locks of Spring Data JPA with those of their steps. */
 class QueryRowsTest {
@@ -109,8 +108,7 @@ class QueryRowsTest {
     private void assertLock(Available expected, Runnable body, String steps) {
         shop.methods.transactional(() -> {
             body.run();
-            String share = MySql.isMariaDb() ? "lock in share mode" : "for share";
-            assertThat(available(canLock("for update"), canLock(share))).isEqualTo(expected);
+            assertThat(available(canLock("for update"), canLock("for share"))).isEqualTo(expected);
         });
         Lab lab = new Steps().send(2, 1, "r", "begin; " + steps).send(3, 1, "shared", "select coupons 1 for share")
             .send(4, 1, "exclusive", "select coupons 1 for update").run("5s");

@@ -5,7 +5,6 @@ import static outage.support.Program.unchecked;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,17 +15,15 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 public final class MySql implements Server {
     private static final int PORT = Program.freePort();
     private static final AtomicInteger DATABASES = new AtomicInteger();
-    private static final boolean MARIADB = startServer().contains("MariaDB");
+
+    static {
+        startServer();
+    }
 
     private final String name = "shop" + DATABASES.incrementAndGet();
 
     public MySql() {
         jdbc(url(PORT, "")).execute("create database " + name);
-    }
-
-    /** Tells whether Debian's MariaDB stands in for MySQL 8. */
-    public static boolean isMariaDb() {
-        return MARIADB;
     }
 
     public int port() {
@@ -50,14 +47,7 @@ public final class MySql implements Server {
 
     @Override
     public Map<String, String> properties() {
-        Map<String, String> properties = new HashMap<>(Map.of("spring.datasource.url", url(PORT)));
-        // MySQL's driver reports MariaDB as MySQL 5.5, so Hibernate would choose the wrong dialect.
-        if (MARIADB) {
-            properties.put("spring.jpa.properties.jakarta.persistence.database-product-name", "MariaDB");
-            properties.put("spring.jpa.properties.jakarta.persistence.database-major-version", "10");
-            properties.put("spring.jpa.properties.jakarta.persistence.database-minor-version", "11");
-        }
-        return properties;
+        return Map.of("spring.datasource.url", url(PORT));
     }
 
     @Override
@@ -73,8 +63,7 @@ public final class MySql implements Server {
         return new JdbcTemplate(new DriverManagerDataSource(url));
     }
 
-    /** Starts the server, and returns its version. */
-    private static String startServer() {
+    private static void startServer() {
         Path folder = Program.newFolder("mysql");
         Path data = folder.resolve("data");
         new Program(folder, Map.of(), List.of(Program.installed("mysql-initialize"), data.toString())).run();
@@ -82,6 +71,5 @@ public final class MySql implements Server {
             "--user=" + System.getProperty("user.name"), "--datadir=" + data, "--socket=mysql.sock",
             "--bind-address=" + HOST, "--port=" + PORT, "--loose-mysqlx=OFF", "--max-connections=1000"));
         server.start().awaitPort(PORT);
-        return jdbc(url(PORT, "")).queryForObject("select version()", String.class);
     }
 }

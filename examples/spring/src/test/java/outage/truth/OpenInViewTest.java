@@ -23,7 +23,6 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import outage.routes.Race;
 import outage.routes.Shop;
 import outage.support.App;
-import outage.support.MySql;
 import outage.support.RealStrings;
 
 /** Measures the rows jpa.view.* of tests/truth/jpa.tsv. */
@@ -46,9 +45,8 @@ class OpenInViewTest {
         @Primary
         DataSource dataSource(HikariDataSource primary) {
             LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy(primary);
-            String variable = MySql.isMariaDb() ? "tx_read_only" : "transaction_read_only";
             proxy.setReadOnlyDataSource(new DriverManagerDataSource(
-                primary.getJdbcUrl() + "&readOnlyPropagatesToServer=false&sessionVariables=" + variable + "=1"));
+                primary.getJdbcUrl() + "&readOnlyPropagatesToServer=false&sessionVariables=transaction_read_only=1"));
             return proxy;
         }
     }
