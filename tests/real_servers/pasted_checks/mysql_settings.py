@@ -1,4 +1,4 @@
-"""Pastes the commit and ID answers into running MySQL servers, and restarts them. The MariaDB of CI lacks these statements."""
+"""Pastes the commit and ID answers into running MySQL servers, and restarts them."""
 import contextlib
 import re
 import shlex
@@ -19,12 +19,11 @@ ENABLE_GTIDS = "SET GLOBAL enforce_gtid_consistency = ON;" + "".join(f"SET GLOBA
 
 
 class StockMySql(MySql):
-    def __init__(self, workspace: Workspace) -> None:
+    def __init__(self, workspace: Workspace, *options: str) -> None:
         # The checklist stops at a primary that listens only on 127.0.0.1.
-        super().__init__(workspace, f"--bind-address={LOOPBACK},127.0.0.21")
+        super().__init__(workspace, f"--bind-address={LOOPBACK},127.0.0.21", *options)
         self.home = workspace.folder / f"home-{self.port}"
         self.home.mkdir()
-        expect(not self.is_mariadb, "these blocks need MySQL 8, which needs micromamba, mamba or conda")
         self.admin = self.session()
         self.admin.run("SET GLOBAL server_id = 1")
 
@@ -48,8 +47,9 @@ class StockMySql(MySql):
         return self.workspace.shell(f"PATH=$PATH:{shlex.quote(str(SERVERS))}/mysql/bin\ncd {self.home.name}\n{report_failure(command)}")
 
     def type_statement(self, sql: str) -> str:
-        """With -vv, the client prints `Query OK` as in a terminal, but it also echoes the statement."""
-        return re.sub(r"(?s)\A-{14}\n.*?\n-{14}\n", "", self.shell(f"mysql -u root -p -vv -e {shlex.quote(sql)}"))
+        """The options make the client behave as in a terminal, where it prints `Query OK` and MySQL 9 accepts \\G. It also echoes the statement."""
+        output = self.shell(f"mysql -u root -p --loose-commands -vv -e {shlex.quote(sql)}")
+        return re.sub(r"(?s)\A.*?-{14}\n.*?\n-{14}\n", "", output)
 
 
 class MySqlReader(Reader):
@@ -74,6 +74,9 @@ class MySqlReader(Reader):
 
     def judge(self, step: Step, output: str) -> bool:
         first = self.outputs.get((step.block, 1), "")
+        if "8.4 or later" in step.expect:
+            major, minor = expect_match(r"@@version: (\d+)\.(\d+)", output).groups()
+            return (int(major), int(minor)) >= (8, 4)
         if "the same as in step 1" in step.expect:
             return all(find_value(name, output) == find_value(name, first) for name in re.findall(r"@@\w+", step.code))
         if "the UUID of step 1" in step.expect:
@@ -107,7 +110,9 @@ def check_of(code: str) -> str:
 
 @pasted("commit", "mysql-dump", "mysql-replica", "mysql-semi-sync-check", quick=False)
 def other_mysql_setups_stop_unchanged(workspace: Workspace, lab: Lab) -> None:
-    answer, primary, target = lab.answer("commit", "commit"), StockMySql(workspace), StockMySql(workspace)
+    # MySQL 9.6 would start with GTIDs.
+    primary, target = (StockMySql(workspace, "--gtid-mode=OFF") for _ in range(2))
+    answer = lab.answer("commit", "commit")
     reader, steps = MySqlReader(primary, target), read_blocks(lab.program, "mysql-replica")
 
     def expect_stop(steps: list[Step], block: str, number: int) -> None:
