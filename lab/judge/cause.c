@@ -41,6 +41,7 @@ static const struct words judge_loss_labels[LOST_CAUSES] = {
     [LOST_BEHIND] = {{"replication lag", "복제 지연"}},
     [LOST_RESYNC] = {{"copied an empty master", "빈 마스터를 복제"}},
     [LOST_LENGTH] = {{"queue full", "큐 가득 참"}},
+    [LOST_DELIVERY_LIMIT] = {{"delivery limit", "재전달 한도 초과"}},
     [LOST_WORKER] = {{"acked too early", "처리 전에 ack"}}};
 
 static const struct words judge_other_loss = {{"lost writes", "쓰기 유실"}};

@@ -129,6 +129,7 @@ static const char *const causes[TRACE_CAUSES] = {
     "its table was dropped",
     "not in the restored backup",
     "failed in the consumer",
+    "the delivery limit was reached",
 };
 
 /* "latency 80ms" of a record whose a is a parameter's row; a text is read where it stands now. */

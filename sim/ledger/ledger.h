@@ -50,6 +50,8 @@ enum ledger_cause {
     LOST_DROPPED,  /* DROP TABLE */
     LOST_RESTORE,  /* a database went back to a backup that does not have it */
     LOST_REJECTED, /* Its consumer failed, and it was neither requeued nor dead-lettered. */
+    /* It returned to a quorum queue more often than the delivery limit allows. */
+    LOST_DELIVERY_LIMIT,
     LOST_CAUSES
 };
 

@@ -30,6 +30,7 @@ static const char *const cause_words[LOST_CAUSES][2] = {
     [LOST_DROPPED] = {"its table was dropped", "DROP TABLE로 삭제"},
     [LOST_RESTORE] = {"not in the restored backup", "복원한 백업에 없음"},
     [LOST_REJECTED] = {"failed in the consumer and not requeued", "컨슈머 처리 실패 후 폐기"},
+    [LOST_DELIVERY_LIMIT] = {"dropped at the delivery limit", "delivery-limit 초과로 폐기"},
     [LOST_WORKER] = {"acked early by a worker that then crashed",
                      "워커가 처리 전에 ack한 뒤 종료됨"}};
 

@@ -316,8 +316,8 @@ static void broker_signal(struct world *world, uint32_t id, enum signal signal)
 static bool check_quorum_parameters(const struct world *world, uint32_t id, const uint64_t *values,
                                     struct error *error)
 {
-    static const enum broker_parameter queue_parameters[] = {BROKER_MAX_LENGTH, BROKER_OVERFLOW,
-                                                             BROKER_MESSAGE_TTL};
+    static const enum broker_parameter queue_parameters[] = {
+        BROKER_MAX_LENGTH, BROKER_OVERFLOW, BROKER_MESSAGE_TTL, BROKER_DELIVERY_LIMIT};
     const char *join = string_at(world, (ref)values[BROKER_JOIN]);
     const char *dead_letter_name = string_at(world, (ref)values[BROKER_DEAD_LETTER]);
     uint32_t first_broker = component_find(world, join), conflicting = 0;
@@ -413,8 +413,8 @@ const struct kind broker_kind = {
     .name = "rabbitmq",
     .program = "beam.smp",
     .also = "queue",
-    .en = "RabbitMQ 3.10 broker with one queue, publisher confirms, consumer acks and persistence",
-    .ko = "큐 하나를 제공하는 RabbitMQ 3.10 브로커. publisher confirm, 컨슈머 ack, 영속화를 "
+    .en = "RabbitMQ 4 broker with one queue, publisher confirms, consumer acks and persistence",
+    .ko = "큐 하나를 제공하는 RabbitMQ 4 브로커. publisher confirm, 컨슈머 ack, 영속화를 "
           "지원합니다",
     .role = ROLE_SERVICE,
     .taken_by = "kill",

@@ -1,6 +1,7 @@
 /*
- * Internal interface of the `rabbitmq` component, which models RabbitMQ 3.10 as a process with one
- * queue.
+ * Internal interface of the `rabbitmq` component, which models RabbitMQ as a process with one
+ * queue. Its defaults are those of RabbitMQ 4.2, but the classic queue's on-disk index and the
+ * cluster's Mnesia tables are those of 3.10.
  *
  * Each connection has one channel, and its own Erlang process spends CPU time on the incoming
  * messages. The messages then wait for the queue, which is also a single Erlang process, so
@@ -25,6 +26,7 @@ enum broker_parameter {
     BROKER_OVERFLOW,
     BROKER_MESSAGE_TTL, /* In ns. 0 disables expiry. */
     BROKER_DEAD_LETTER,
+    BROKER_DELIVERY_LIMIT, /* UINT64_MAX means no limit. */
     BROKER_LAZY,
     BROKER_WATERMARK, /* In thousandths. */
     BROKER_DISK_FREE_LIMIT,
@@ -65,7 +67,11 @@ struct entry {
     uint8_t in_segment; /* 1 if it is in a segment file rather than in the journal. */
     /* The numbers of the index flushes that write its publish and its ack, or 0 if there is no
      * such record. */
-    uint32_t publish_flush, ack_flush;
+    uint32_t publish_flush;
+    union {
+        uint32_t ack_flush;
+        uint32_t return_count; /* A quorum queue has no index, and counts the requeues here. */
+    };
     /* The connection that is waiting for the confirm, or 0. */
     uint32_t confirm_channel, confirm_serial;
     uint32_t older, newer;     /* Links by log index, in a quorum queue. */
@@ -326,7 +332,8 @@ void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry);
 /* Returns a free entry, or 0 if the region is full. */
 uint32_t queue_alloc_entry(struct world *world, struct broker *b);
 void queue_free(struct world *world, struct broker *b, uint32_t entry);
-uint32_t queue_message_bytes(uint64_t body); /* Returns the memory that a message uses. */
+/* Returns the memory that a message uses while it is ready in a classic queue. */
+uint32_t queue_ready_message_bytes(const struct world *world, uint32_t id, uint64_t body);
 /* Updates the memory charged for the entry. */
 void queue_count_memory(struct world *world, uint32_t id, struct entry *e);
 /* Charges memory for the messages that were recovered from the files. */

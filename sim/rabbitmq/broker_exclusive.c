@@ -1,9 +1,9 @@
 /*
  * Exclusive queues behind a fanout exchange, which copies each message to every bound queue.
  *
- * An exclusive queue exists only in memory and is deleted with its connection. Its consumer sends
- * no acks, so a message leaves the queue once it is written to the socket. A consumer that stops
- * reading keeps its connection, and its messages accumulate until the alarm blocks all publishers.
+ * An exclusive queue is deleted with its connection. Its consumer sends no acks, so a message
+ * leaves the queue once it is written to the socket. A consumer that stops reading keeps its
+ * connection, and its messages accumulate. With lazy=no, the alarm then blocks all publishers.
  * If no queue is bound, a message is confirmed and then discarded (rabbit.fanout.1,
  * rabbit.max-length.1).
  */
@@ -18,7 +18,7 @@ struct copy {
     uint32_t body_bytes;
     uint64_t message_id;
     ref chat_message; /* The chat message (sim/net/bus_message.h), or 0. */
-    uint32_t unused;
+    uint32_t memory_bytes;
 };
 
 static struct copy *copy_at(const struct world *world, const struct broker *b, uint32_t copy)
@@ -44,7 +44,7 @@ static struct message build_delivery(const struct copy *copy)
 static void exclusive_pop_copy(struct world *world, struct broker *b, struct channel *c)
 {
     uint32_t copy = row_queue_pop(copy_links(world, b), &c->exclusive_queue);
-    b->exclusive_bytes -= queue_message_bytes(copy_at(world, b, copy)->body_bytes);
+    b->exclusive_bytes -= copy_at(world, b, copy)->memory_bytes;
     b->exclusive_count--;
     ref chat_message = copy_at(world, b, copy)->chat_message;
     b->exclusive_payloads -= chat_message != 0;
@@ -72,14 +72,16 @@ static void exclusive_enqueue_copy(struct world *world, uint32_t id, uint32_t ch
     uint32_t copy = rows_take(&world->region, &b->exclusive_messages, sizeof(struct copy));
     if (copy == 0)
         return; /* The region is full, so the simulation stops. */
+    const uint32_t memory_bytes = queue_ready_message_bytes(world, id, message->amqp.body_bytes);
     *copy_at(world, b, copy) = (struct copy){.body_bytes = (uint32_t)message->amqp.body_bytes,
                                              .message_id = message->amqp.key,
-                                             .chat_message = bus_message_of(message)};
+                                             .chat_message = bus_message_of(message),
+                                             .memory_bytes = memory_bytes};
     if (bus_message_of(message) != 0)
         bus_message_hold(world, bus_message_of(message));
     b->exclusive_payloads += bus_message_of(message) != 0;
     row_queue_push(copy_links(world, b), &channel_at(world, b, channel)->exclusive_queue, copy);
-    b->exclusive_bytes += queue_message_bytes(message->amqp.body_bytes);
+    b->exclusive_bytes += memory_bytes;
     b->exclusive_count++;
     exclusive_write(world, id, channel);
 }

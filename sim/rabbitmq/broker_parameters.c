@@ -40,11 +40,18 @@ const struct parameter broker_parameters[] = {
          "만료, 큐 한도 초과, 컨슈머의 거절로 빠진 메시지를 받을 브로커. confirm 없이 한 번만 "
          "보내므로 그 브로커가 다운되어 있으면 메시지가 유실됩니다. 컨슈머의 거절 없이 같은 큐로 "
          "되돌아가는 메시지는 폐기합니다"},
-    [BROKER_LAZY] =
-        {"lazy", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
-         "Keeps ready messages on disk instead of in memory, as quorum queues always do",
-         "대기 메시지를 메모리 대신 디스크에 보관합니다. quorum 큐는 항상 이렇게 동작합니다"},
-    [BROKER_WATERMARK] = {"vm_memory_high_watermark", UNIT_FACTOR, 0, FACTOR_ONE, "0.4", NULL, true,
+    [BROKER_DELIVERY_LIMIT] =
+        {"delivery-limit", UNIT_COUNT, 0, 1000000000, "20", "unlimited=max", true,
+         "Redeliveries after which a quorum queue drops or dead-letters a message. RabbitMQ 3 has "
+         "no limit by default",
+         "quorum 큐의 최대 재전달 횟수. 초과한 메시지는 폐기하거나 데드 레터로 보냅니다. "
+         "RabbitMQ 3은 기본적으로 제한이 없습니다"},
+    [BROKER_LAZY] = {"lazy", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+                     "Keeps a classic queue's backlog on disk instead of in memory, as RabbitMQ "
+                     "always does since 3.12",
+                     "classic 큐의 대기 메시지를 메모리 대신 디스크에 보관합니다. RabbitMQ "
+                     "3.12부터는 항상 이렇게 동작합니다"},
+    [BROKER_WATERMARK] = {"vm_memory_high_watermark", UNIT_FACTOR, 0, FACTOR_ONE, "0.6", NULL, true,
                           "Fraction of host memory above which publishers are blocked",
                           "호스트 메모리 중 이 비율을 넘게 사용하면 발행을 차단합니다"},
     [BROKER_DISK_FREE_LIMIT] = {"disk_free_limit", UNIT_SIZE, 0, 1000000000000000, "50MB", NULL,
@@ -68,12 +75,12 @@ const struct parameter broker_parameters[] = {
     [BROKER_PARTITION_HANDLING] =
         {"cluster_partition_handling", UNIT_CHOICE, 0, 0, "ignore",
          "ignore|pause_minority|autoheal", true,
-         "How the cluster handles a network partition. The ignore mode requires a manual restart, "
-         "pause_minority pauses a node that cannot reach a majority, and autoheal restarts the "
-         "side with fewer clients once the network recovers",
-         "네트워크 파티션 처리 방식. ignore이면 직접 재시작해야 합니다. pause_minority이면 과반과 "
-         "연결되지 않은 노드가 멈추고, autoheal이면 네트워크 복구 후 클라이언트가 적은 쪽이 "
-         "재시작됩니다"},
+         "How Mnesia handles a partition. The ignore mode requires a manual restart, "
+         "pause_minority pauses a node without a majority, and autoheal restarts the side with "
+         "fewer clients once the network recovers. RabbitMQ 4.3 ignores this setting",
+         "Mnesia의 네트워크 파티션 처리 방식. ignore이면 직접 재시작해야 합니다. "
+         "pause_minority이면 과반과 연결되지 않은 노드가 멈추고, autoheal이면 네트워크 복구 후 "
+         "클라이언트가 적은 쪽이 재시작됩니다. RabbitMQ 4.3은 이 설정을 무시합니다"},
     RESTART_PARAMETER_ROWS(BROKER_PARAMETERS),
 };
 static_assert(sizeof broker_parameters / sizeof broker_parameters[0] ==

@@ -13,26 +13,43 @@
 #define MESSAGE_BYTES       959u
 #define INCLUDED_BODY_BYTES 1000u
 #define LAZY_BYTES          3u
-#define QUORUM_BYTES 32u /* The body is only on disk once the log has rolled over (raft_log.c). */
+/* A larger body goes to the shared message store, whose index stays in memory (rabbit.lazy.2). */
+#define EMBEDDED_BODY_BYTES 4096u
+#define STORE_INDEX_BYTES   221u
+#define QUORUM_BYTES        32u /* The body is only on disk once the log has rolled over (raft_log.c). */
 /* credit_flow_default_credit. At this mailbox size, channels wait for the queue. */
 #define MAILBOX_MAX 400u
 
-uint32_t queue_message_bytes(uint64_t body)
+static uint32_t queue_message_bytes(uint64_t body)
 {
     return MESSAGE_BYTES + (body > INCLUDED_BODY_BYTES ? (uint32_t)body - INCLUDED_BODY_BYTES : 0);
 }
 
-/* Updates the memory that a message uses. A settled message uses none. */
+uint32_t queue_ready_message_bytes(const struct world *world, uint32_t id, uint64_t body)
+{
+    if (parameter_get(world, id, BROKER_LAZY) == 0)
+        return queue_message_bytes(body);
+    if (body >= EMBEDDED_BODY_BYTES)
+        return STORE_INDEX_BYTES;
+    return LAZY_BYTES;
+}
+
+static uint32_t entry_memory_bytes(const struct world *world, uint32_t id, const struct entry *e)
+{
+    if (e->state == ENTRY_SETTLED)
+        return 0;
+    if (raft_is_quorum_node(world, id))
+        return QUORUM_BYTES;
+    if (e->state == ENTRY_READY)
+        return queue_ready_message_bytes(world, id, e->body_bytes);
+    return queue_message_bytes(e->body_bytes);
+}
+
 void queue_count_memory(struct world *world, uint32_t id, struct entry *e)
 {
     struct broker *b = broker_of(world, id);
-    bool lazy = parameter_get(world, id, BROKER_LAZY) != 0 && e->state == ENTRY_READY &&
-                !raft_is_quorum_node(world, id);
-    uint32_t bytes = queue_message_bytes(e->body_bytes);
-    if (raft_is_quorum_node(world, id))
-        bytes = QUORUM_BYTES;
     b->content_bytes -= e->memory_bytes;
-    e->memory_bytes = e->state == ENTRY_SETTLED ? 0 : lazy ? LAZY_BYTES : bytes;
+    e->memory_bytes = entry_memory_bytes(world, id, e);
     b->content_bytes += e->memory_bytes;
 }
 

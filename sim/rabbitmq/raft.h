@@ -79,7 +79,13 @@ struct raft_segment {
 };
 
 /* Queue settings, which all nodes must change at the same log index. */
-enum raft_setting { RAFT_MAX_LENGTH, RAFT_REJECT_PUBLISH, RAFT_TTL_NS, RAFT_SETTINGS };
+enum raft_setting {
+    RAFT_MAX_LENGTH,
+    RAFT_REJECT_PUBLISH,
+    RAFT_TTL_NS,
+    RAFT_MAX_DELIVERIES, /* The first delivery plus the delivery limit, or 0 without a limit. */
+    RAFT_SETTINGS
+};
 
 enum raft_role { RAFT_FOLLOWER, RAFT_CANDIDATE, RAFT_LEADER };
 

@@ -1,5 +1,5 @@
 /*
- * Enforces the length limit and the message TTL of a quorum queue.
+ * Enforces the length limit and the message TTL of a quorum queue, and replicates its settings.
  *
  * All nodes change a setting at the same log index, and use the time at which the leader appended a
  * command. With reject-publish, a full queue still accepts the messages that were already in
@@ -12,6 +12,14 @@
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
+static uint64_t max_deliveries(const struct world *world, uint32_t root)
+{
+    const uint64_t limit = parameter_get(world, root, BROKER_DELIVERY_LIMIT);
+    if (limit == UINT64_MAX)
+        return 0;
+    return limit + 1;
+}
+
 /* The leader reads the settings from the broker that declared the queue. */
 void raft_propose_changed_settings(struct world *world, uint32_t id)
 {
@@ -21,7 +29,8 @@ void raft_propose_changed_settings(struct world *world, uint32_t id)
         [RAFT_MAX_LENGTH] = parameter_get(world, root, BROKER_MAX_LENGTH),
         [RAFT_REJECT_PUBLISH] =
             parameter_get(world, root, BROKER_OVERFLOW) == OVERFLOW_REJECT_PUBLISH,
-        [RAFT_TTL_NS] = parameter_get(world, root, BROKER_MESSAGE_TTL)};
+        [RAFT_TTL_NS] = parameter_get(world, root, BROKER_MESSAGE_TTL),
+        [RAFT_MAX_DELIVERIES] = max_deliveries(world, root)};
     for (uint32_t i = 0; r->role == RAFT_LEADER && i < RAFT_SETTINGS; i++) {
         const struct raft_command command = {
             .op = RAFT_SETTING, .argument = i, .tag = configured[i]};

@@ -4,6 +4,7 @@
  * A message is delivered by the node to which its consumer is connected, and a publish is confirmed
  * by the node that proposed it.
  */
+#include <assert.h>
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
@@ -234,6 +235,21 @@ static void check_out_backlog(struct world *world, uint32_t id, uint32_t consume
         check_out_first(world, id, consumer);
 }
 
+/* Counts a return of the message, and discards it if that was its last delivery. Returns true if
+ * the message stays in the queue. A lost consumer counts like a nack (rabbit_fifo.erl of RabbitMQ
+ * 4.2, return_one). */
+static bool count_return(struct world *world, uint32_t id, uint32_t entry)
+{
+    struct broker *b = broker_of(world, id);
+    struct entry *e = entry_at(world, b, entry);
+    const uint64_t max_deliveries = b->raft.settings[RAFT_MAX_DELIVERIES];
+    assert(e->state == ENTRY_UNACKED || e->state == ENTRY_ACKING);
+    if (max_deliveries == 0 || ++e->return_count < max_deliveries)
+        return true;
+    raft_discard(world, id, entry, LOST_DELIVERY_LIMIT);
+    return false;
+}
+
 /* Removes the consumer, and returns the number of messages that are requeued. */
 static uint32_t remove_quorum_consumer(struct world *world, uint32_t id, uint32_t consumer)
 {
@@ -249,6 +265,8 @@ static uint32_t remove_quorum_consumer(struct world *world, uint32_t id, uint32_
             continue;
         }
         b->unacked_count--;
+        if (!count_return(world, id, entry))
+            continue;
         count++;
         e->flags |= AMQP_REDELIVERED;
         queue_insert_ready(world, b, entry, &hint);
@@ -291,15 +309,18 @@ static void apply_enqueue(struct world *world, uint32_t id, uint32_t command)
         channels_send_confirm(world, id, &confirm, AMQP_CONFIRM);
 }
 
-/* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue-quorum.1).
- */
+/* With a delivery limit, the message keeps its place (TRUTH brokers.rabbit.delivery-limit.1).
+ * Without one, it goes to the back (TRUTH brokers.rabbit.requeue-quorum.1). */
 static void requeue_entry(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
     uint32_t hint = 0;
+    if (!count_return(world, id, entry))
+        return;
     e->flags |= AMQP_REDELIVERED;
-    e->position = ++b->position_count;
+    if (b->raft.settings[RAFT_MAX_DELIVERIES] == 0)
+        e->position = ++b->position_count;
     queue_insert_ready(world, b, entry, &hint);
     queue_count_memory(world, id, e);
     if (b->raft.role == RAFT_LEADER)

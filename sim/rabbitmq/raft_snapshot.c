@@ -34,6 +34,7 @@ struct captured_message {
     uint32_t position;
     uint32_t consumer; /* 0 if the message is ready. */
     uint32_t flags;
+    uint32_t return_count;
 };
 
 /* --- Capturing state -------------------------------------------------------------------------- */
@@ -63,8 +64,9 @@ static void capture_live_messages(const struct world *world, uint32_t id,
         const struct entry *e = entry_at(world, b, i);
         struct raft_command *command = raft_command(world, (uint32_t)e->tag);
         command->refs++;
-        *out++ = (struct captured_message){(uint32_t)e->tag, command->command_serial,
-                                           (uint32_t)e->position, e->channel, e->flags};
+        *out++ = (struct captured_message){
+            (uint32_t)e->tag, command->command_serial, (uint32_t)e->position, e->channel,
+            e->flags,         e->return_count};
     }
 }
 
@@ -294,6 +296,7 @@ static void load_snapshot_messages(struct world *world, uint32_t id,
                                                     .position = captured->position,
                                                     .flags = (uint8_t)captured->flags,
                                                     .publish_flush = 1,
+                                                    .return_count = captured->return_count,
                                                     .confirm_channel = 1,
                                                     .in_segment = 1,
                                                     .tag = captured->command};

@@ -172,6 +172,7 @@ static const struct words fact_loss_phrases[LOST_CAUSES] = {
     [LOST_LETTER] = {{"while the dead-letter queue was down", "데드 레터 큐의 다운으로"}},
     [LOST_DROPPED] = {{"to DROP TABLE", "DROP TABLE로"}},
     [LOST_RESTORE] = {{"in a restore from a backup", "백업 복원으로"}},
+    [LOST_DELIVERY_LIMIT] = {{"to the queue's delivery limit", "큐의 delivery-limit 초과로"}},
     [LOST_REJECTED] = {{"after failing in the consumer", "컨슈머의 처리 실패로"}}};
 
 static const struct words fact_loss_reasons[LOSS_REASONS] = {

@@ -132,6 +132,8 @@ static const char *const causes[LOST_CAUSES][2] = {
                       "테이블이 DROP되어 유실되었습니다."},
     [LOST_RESTORE] = {"The write was lost because the restored backup did not contain it.",
                       "복원한 백업에 없어서 유실되었습니다."},
+    [LOST_DELIVERY_LIMIT] = {"The message was dropped because it exceeded the delivery limit.",
+                             "재전달 횟수가 delivery-limit을 넘어 메시지가 폐기되었습니다."},
     [LOST_REJECTED] = {"The message was lost because the worker failed and did not requeue it.",
                        "워커가 처리에 실패한 메시지를 큐에 다시 넣지 않아 유실되었습니다."},
     [LOST_WORKER] =

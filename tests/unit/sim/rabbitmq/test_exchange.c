@@ -127,12 +127,12 @@ static void an_exclusive_queue_ends_with_its_connection(void **)
     plain_close(world);
 }
 
-/* The subscriber keeps its connection, the memory alarm blocks publishers, and everything
- * arrives once it reads again. */
+/* Before RabbitMQ 3.12, the subscriber keeps its connection, the memory alarm blocks publishers,
+ * and everything arrives once it reads again. */
 static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **)
 {
     struct member members[MEMBERS];
-    struct world *world = open_chat(members, "vm_memory_high_watermark=0.2 heartbeat=0s");
+    struct world *world = open_chat(members, "lazy=no vm_memory_high_watermark=0.2 heartbeat=0s");
     unsigned sent = 0;
     for (unsigned i = 0; i < MEMBERS; i++)
         connect_member(world, &members[i], true);

@@ -43,6 +43,9 @@ static void build(struct world *world, uint64_t seed)
         limit = draw(2) ? " max-length=50" : " message-ttl=300ms";
     if (uses_quorum_queue) {
         say(world, "add rabbitmq mq on mq-1 type=quorum startup=1s heartbeat=2s%s", limit);
+        /* Lost consumers reach a limit this low. */
+        if (seed % 5 == 0)
+            say(world, "set mq delivery-limit=1");
         for (unsigned i = 2; i <= 3; i++) {
             say(world, "machine mq-%u disk=%s", i, ONE_OF(disks));
             say(world, "add rabbitmq mq%u on mq-%u join=mq startup=1s heartbeat=2s", i, i);

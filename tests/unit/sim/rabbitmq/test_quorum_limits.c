@@ -146,6 +146,7 @@ static void queue_settings_are_set_on_the_first_broker(void **)
 {
     struct world *world = open_three("max-length=10", "rate=0/s");
     assert_int_equal(plain_try(world, "set mq2 max-length=5").id, ERROR_QUEUE_OF);
+    assert_int_equal(plain_try(world, "set mq2 delivery-limit=5").id, ERROR_QUEUE_OF);
     plain_say(world, "set mq2 max-length=10");
     plain_say(world, "set mq2 heartbeat=5s");
     check_and_close(world);

@@ -119,8 +119,9 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **)
     uint64_t rejected = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = world_with_route(seed);
+        const bool is_quorum = seed % 2 != 0;
         say(world, "add rabbitmq dead on app-1 startup=1s");
-        say(world, "add rabbitmq mq on mq-1 startup=1s type=%s%s", seed % 2 ? "quorum" : "classic",
+        say(world, "add rabbitmq mq on mq-1 startup=1s type=%s%s", is_quorum ? "quorum" : "classic",
             seed % 3 == 0 ? " dead-letter=dead" : "");
         say(world, "add rabbitmq mq2 on app-1 join=mq startup=1s");
         say(world, "add rabbitmq mq3 on app-1 join=mq startup=1s");
@@ -146,7 +147,9 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **)
             /* The ledger records how the last copy was lost, which may be in a broken
              * connection. */
             if (seed % 3 != 0)
-                assert_true(write_state.cause == LOST_REJECTED || write_state.cause == LOST_SOCKET);
+                assert_true(write_state.cause == LOST_REJECTED ||
+                            write_state.cause == LOST_SOCKET ||
+                            (is_quorum && write_state.cause == LOST_DELIVERY_LIMIT));
             else
                 assert_int_not_equal(write_state.cause, LOST_WORKER);
             rejected += write_state.cause == LOST_REJECTED;

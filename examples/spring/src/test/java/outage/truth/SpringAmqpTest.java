@@ -60,13 +60,38 @@ class SpringAmqpTest {
     }
 
     @Test
-    void quorumQueueRequeuesAtTheBack() {
-        System.out.println("RabbitMQ " + template.execute(c -> c.getConnection().getServerProperties().get("version")));
+    void quorumQueueWithoutALimitRequeuesAtTheBack() {
         container.setPrefetchCount(1);
-        // RabbitMQ 4 has a delivery limit by default, and -1 removes it as in 3.10.
-        consume(QueueBuilder.durable(name).quorum().withArgument("x-delivery-limit", isVersion4() ? -1 : null).build());
+        consume(QueueBuilder.durable(name).quorum().deliveryLimit(-1).build());
         until(() -> attempts() >= 3);
         assertThat(processed()).isEqualTo(49);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void quorumQueueGivesUpAfterTwentyRedeliveries(boolean deadLetters) {
+        admin.declareQueue(new Queue(name + ".dead"));
+        container.setPrefetchCount(1);
+        QueueBuilder queue = QueueBuilder.durable(name).quorum();
+        if (deadLetters) queue.deadLetterExchange("").deadLetterRoutingKey(name + ".dead");
+        consume(queue.build());
+        assertGoneAfter(21);
+        assertThat(deliveries.subList(4, 25)).containsOnly(5);
+        until(() -> ready(name + ".dead") == (deadLetters ? 1 : 0));
+    }
+
+    @Test
+    void aLostConsumerCountsAsARedelivery() throws Exception {
+        admin.declareQueue(QueueBuilder.durable(name).quorum().deliveryLimit(2).build());
+        template.convertAndSend(name, "5");
+        for (int i = 0; i < 3; i++) {
+            try (var connection = connections.getRabbitConnectionFactory().newConnection()) {
+                connection.createChannel().basicConsume(name, (tag, message) -> deliveries.add(5), tag -> { });
+                int expected = i + 1;
+                until(() -> attempts() == expected);
+            }
+        }
+        assertThat(template.receive(name, 2000)).isNull();
     }
 
     @Test
@@ -110,7 +135,6 @@ class SpringAmqpTest {
     }
 
     private void consume(Queue queue) {
-        queue.getArguments().values().removeIf(value -> value == null);
         admin.declareQueue(queue);
         for (int i = 1; i <= 50; i++) template.convertAndSend(name, "" + i);
         until(() -> ready(name) == 50);
@@ -129,10 +153,6 @@ class SpringAmqpTest {
         container.stop();
         assertThat(attempts()).isEqualTo(attempts);
         until(() -> ready(name) == 0);
-    }
-
-    private boolean isVersion4() {
-        return template.execute(c -> c.getConnection().getServerProperties().get("version").toString().startsWith("4"));
     }
 
     private int attempts() {
