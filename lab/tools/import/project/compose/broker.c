@@ -2,10 +2,12 @@
  * Imports RabbitMQ and Kafka services from a compose file, including their settings and which nodes
  * form a cluster.
  */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/tools/import/project/compose/world.h"
+#include "sim/engine/ascii.h"
 
 /* Looks for an already generated node that clusters with this one. Returns the first node of
  * that cluster, or NULL if there is none. */
@@ -83,6 +85,49 @@ static void apply_rabbitmq_config(struct component_settings *settings, const cha
     component_settings_parse(settings, text, NULL, apply_rabbitmq_line);
 }
 
+/* Returns true if the image's tag names a release before MAJOR.MINOR. A tag such as `3`,
+ * `management` or `latest` stands for the newest release that it matches. */
+static bool rabbitmq_image_is_before(const char *image, unsigned long major, unsigned long minor)
+{
+    /* A colon before the last slash belongs to the registry's port. */
+    if (strrchr(image, '/'))
+        image = strrchr(image, '/');
+    const char *tag = image + strcspn(image, ":@");
+    if (tag[0] != ':' || !ascii_is_digit(tag[1]))
+        return false;
+
+    char *end;
+    const unsigned long tag_major = strtoul(tag + 1, &end, 10);
+    if (tag_major != major)
+        return tag_major < major;
+    return end[0] == '.' && ascii_is_digit(end[1]) && strtoul(end + 1, nullptr, 10) < minor;
+}
+
+/* The lab has the defaults of RabbitMQ 4, so an older image needs its own written out. */
+static void apply_old_rabbitmq_defaults(const struct compose_service *service, bool is_first_node,
+                                        struct component_settings *settings)
+{
+    static const struct {
+        unsigned long major, minor; /* The first release with the lab's default. */
+        const char *parameter, *old_value;
+        bool belongs_to_queue; /* Only the first node of a cluster has the queue's settings. */
+    } defaults[] = {{3, 12, "lazy", "no", false},
+                    {4, 0, "vm_memory_high_watermark", "0.4", false},
+                    {4, 0, "delivery-limit", "unlimited", true}};
+    const char *image = service->image;
+    if (service->base[0])
+        image = service->base;
+
+    for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++) {
+        if (!rabbitmq_image_is_before(image, defaults[i].major, defaults[i].minor) ||
+            (defaults[i].belongs_to_queue && !is_first_node))
+            continue;
+        [[maybe_unused]] const bool is_valid =
+            component_settings_try(settings, defaults[i].parameter, defaults[i].old_value);
+        assert(is_valid);
+    }
+}
+
 void compose_rabbitmq_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
@@ -91,6 +136,7 @@ void compose_rabbitmq_make(struct compose *compose, struct compose_service *serv
                                         "/bitnami/rabbitmq/conf/custom.conf"};
     struct component_settings settings = compose_settings_init(compose, KIND_RABBITMQ);
     const struct compose_service *first = find_cluster(compose, service, rabbitmq_nodes_joined);
+    apply_old_rabbitmq_defaults(service, !first, &settings);
     compose_apply_variables(service, "RABBITMQ_", &settings);
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         compose_apply_files(compose, service, files[i], &settings, apply_rabbitmq_config);

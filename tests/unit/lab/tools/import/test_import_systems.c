@@ -73,7 +73,8 @@ static void the_client_uses_the_published_port(void **)
 static void only_nodes_that_the_file_joins_form_a_cluster(void **)
 {
     import_sample("04-two-queues.yml");
-    assert_line("add rabbitmq event-queue on event-queue-host restart_by=docker");
+    assert_line("add rabbitmq event-queue on event-queue-host delivery-limit=unlimited "
+                "vm_memory_high_watermark=0.4 restart_by=docker");
     import_sample("05-two-logs.yml");
     assert_line("add kafka audit-1 on audit-1-host restart_by=docker");
     assert_output_has(" to=audit-1 op=produce");
@@ -87,6 +88,60 @@ static void only_nodes_that_the_file_joins_form_a_cluster(void **)
     assert_line("add worker mailer on mailer-host from=mq-1 calls=db restart_by=docker");
     assert_output_has("mailer: main                 a simulated worker calls only one component");
     assert_run_passes("run 3s\nexpect visitors.failed == 0\nexpect mailer.done > 20\n");
+}
+
+static void an_older_rabbitmq_image_keeps_its_defaults(void **)
+{
+    static const char before_3_12[] =
+        " delivery-limit=unlimited lazy=no vm_memory_high_watermark=0.4";
+    static const char before_4[] = " delivery-limit=unlimited vm_memory_high_watermark=0.4";
+    static const struct {
+        const char *image, *settings;
+    } cases[] = {{"rabbitmq:3.9.29-alpine", before_3_12},
+                 {"rabbitmq:3.10", before_3_12},
+                 {"bitnami/rabbitmq:3.11.28-debian-11-r0", before_3_12},
+                 {"rabbitmq:3.12", before_4},
+                 {"rabbitmq:3.13-management@sha256:3a", before_4},
+                 {"rabbitmq:3", before_4},
+                 {"registry.example:5000/rabbitmq:3-management", before_4},
+                 {"rabbitmq:4", ""},
+                 {"bitnami/rabbitmq:4.0.9", ""},
+                 {"rabbitmq:latest", ""},
+                 {"rabbitmq:management", ""},
+                 {"rabbitmq@sha256:3a", ""},
+                 {"registry.example:3/rabbitmq", ""}};
+    static const struct {
+        const char *text, *next_setting;
+    } files[] = {{"services: {mq: {image: 'IMAGE'}}\n", "restart_by=docker"},
+                 {"apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: mq}\n"
+                  "spec: {template: {spec: {containers: [{name: mq, image: 'IMAGE'}]}}}\n",
+                  "storage=ephemeral"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        for (size_t j = 0; j < sizeof files / sizeof *files; j++) {
+            char command[256], expected[128];
+            write_file("template.yml", files[j].text);
+            snprintf(command, sizeof command,
+                     "sed 's|IMAGE|%s|' template.yml > mq.yml && $O import mq.yml", cases[i].image);
+            assert_int_equal(sh(command), 0);
+            snprintf(expected, sizeof expected, "-host%s %s", cases[i].settings,
+                     files[j].next_setting);
+            assert_output_has(expected);
+        }
+}
+
+static void rabbitmq_config_overrides_an_old_default(void **)
+{
+    write_file("rabbitmq.conf", "vm_memory_high_watermark.relative = 0.7\n");
+    write_file(
+        "mq.yml",
+        "services:\n"
+        "  a: {image: 'rabbitmq:3', volumes: ['./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf']}\n"
+        "  b: {image: 'rabbitmq:3', environment: [JOIN_CLUSTER_HOST=a]}\n");
+    assert_int_equal(sh("$O import mq.yml > my.lab && cat my.lab"), 0);
+    assert_output_has("a on a-host delivery-limit=unlimited vm_memory_high_watermark=0.7 restart");
+    assert_output_has("b on b-host join=a vm_memory_high_watermark=0.4 restart");
+    assert_run_passes("run 1s\n");
 }
 
 static void a_redis_cluster_has_one_client(void **)
@@ -441,6 +496,8 @@ int main(void)
         cmocka_unit_test(a_service_calls_all_its_dependencies),
         cmocka_unit_test(the_client_uses_the_published_port),
         cmocka_unit_test(only_nodes_that_the_file_joins_form_a_cluster),
+        cmocka_unit_test(an_older_rabbitmq_image_keeps_its_defaults),
+        cmocka_unit_test(rabbitmq_config_overrides_an_old_default),
         cmocka_unit_test(a_redis_cluster_has_one_client),
         cmocka_unit_test(idle_websockets_stay_open_for_timeout_tunnel),
         cmocka_unit_test(nginx_uses_the_values_from_its_config_file),
