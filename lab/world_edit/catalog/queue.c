@@ -7,9 +7,10 @@
 #include "lab/world_edit/routes.h"
 #include "lab/world_edit/wiring.h"
 
-#define KAFKA_SAFE_PRODUCER "acks=all idempotence=yes"
-#define QUEUE_CLUSTER_SIZE  3
-#define ANY_BROKER          (KIND_BIT(KIND_RABBITMQ) | KIND_BIT(KIND_KAFKA))
+#define KAFKA_SAFE_PRODUCER     "acks=all idempotence=yes"
+#define QUEUE_NO_DELIVERY_LIMIT "delivery-limit=unlimited"
+#define QUEUE_CLUSTER_SIZE      3
+#define ANY_BROKER              (KIND_BIT(KIND_RABBITMQ) | KIND_BIT(KIND_KAFKA))
 
 static uint32_t queue_choose(struct plan *plan, uint32_t chosen)
 {
@@ -173,11 +174,13 @@ static void queue_plan_quorum(struct plan *plan, uint32_t chosen)
 
     change_set_pairs(plan, queue, "type=quorum");
     queue_plan_cluster(plan, queue,
-                       "type,durable,max-length,overflow,message-ttl,dead-letter,lazy,heartbeat,"
-                       "storage",
+                       "type,durable,max-length,overflow,message-ttl,dead-letter,delivery-limit,"
+                       "heartbeat,storage",
                        " heartbeat=5s");
     if (!plan->used)
         return;
+    /* As in the block, because the default limit drops messages while a worker keeps failing. */
+    change_set_pairs(plan, queue, QUEUE_NO_DELIVERY_LIMIT);
     queue_plan_short_heartbeats(plan, queue);
     queue_plan_storage(plan, queue);
     queue_plan_safe_publishing(plan, queue);
@@ -390,6 +393,9 @@ static void queue_plan_redelivery(struct plan *plan, uint32_t chosen)
         else if (parameter_by_name(world, id, "max-failures") ||
                  setting_is(world, id, "default-requeue-rejected", "no"))
             change_set_pairs(plan, id, "max-failures=default default-requeue-rejected=yes");
+    if (is_kind(world, queue, KIND_RABBITMQ) && setting_is(world, queue, "type", "quorum") &&
+        queue_next_fallible(world, queue, 0))
+        change_set_pairs(plan, queue, QUEUE_NO_DELIVERY_LIMIT);
 }
 
 /* The lab's brokers have one queue each, so a second broker on the same host stands for the
