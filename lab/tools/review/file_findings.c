@@ -153,8 +153,10 @@ static void no_upgrade_finding_add(struct review *review, const struct fact *fac
         finding, FIX_UPGRADE_HEADERS,
         "proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; "
         "proxy_set_header Connection \"upgrade\"; proxy_set_header Host $http_host;",
-        TR("Each line appears once in the location of the WebSocket endpoint.",
-           "WebSocket 엔드포인트의 location에 각 줄이 한 번씩 있어야 합니다."),
+        TR("Each line appears once in the location of the WebSocket endpoint. nginx 1.29.7 and "
+           "later need no proxy_http_version.",
+           "WebSocket 엔드포인트의 location에 각 줄이 한 번씩 있어야 합니다. nginx 1.29.7부터는 "
+           "proxy_http_version이 필요 없습니다."),
         TR("A location that sets any header inherits none, so repeat the others there.",
            "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
            "다시 적어야 합니다."));

@@ -221,7 +221,7 @@ const struct change balancer_changes[] = {
      .blocks = "nginx-websocket"},
     {"upstream-keepalive", balancer_plan_keepalive, CHANGE_AREA_LOAD, {{"Reuse connections to the servers", "서버로 가는 커넥션 재사용"}},
      {{"The load balancer keeps its connections open instead of opening one for each request.", "로드 밸런서가 요청마다 새로 접속하지 않고 커넥션을 유지합니다."}},
-     {{"Its idle timeout must stay shorter than the servers'.", "로드 밸런서의 유휴 타임아웃이 서버보다 짧아야 합니다."}},
+     {{"Its idle timeout must stay shorter than the servers'. nginx 1.29.7 and later reuse by default.", "유휴 타임아웃이 서버보다 짧아야 합니다. nginx 1.29.7부터는 재사용이 기본입니다."}},
      .blocks = "nginx-reuse"},
     {0}};
 /* clang-format on */

@@ -100,11 +100,11 @@
   drill: reuse
   en:
     question: "Why does nginx not reuse its upstream connections?"
-    conclusion: "Older nginx versions send upstream requests as HTTP/1.0 and keep no idle connections by default, so every request pays for a new handshake."
+    conclusion: "Before `1.29.7`, nginx sends upstream requests as HTTP/1.0 and keeps no idle connections by default, so every request pays for a new handshake."
     fix: "Add `keepalive` to the `upstream` block, set `proxy_http_version 1.1`, and clear the `Connection` header."
     words: "upstream keepalive, nginx keep-alive to the backend, proxy_http_version, between nginx and Tomcat"
   ko:
     question: "nginx는 왜 업스트림 커넥션을 재사용하지 않나요?"
-    conclusion: "구버전 nginx는 기본적으로 업스트림에 HTTP/1.0으로 요청하고 유휴 커넥션을 보관하지 않으므로, 요청마다 핸드셰이크를 다시 합니다."
+    conclusion: "`1.29.7` 미만의 nginx는 기본적으로 업스트림에 HTTP/1.0으로 요청하고 유휴 커넥션을 보관하지 않으므로, 요청마다 핸드셰이크를 다시 합니다."
     fix: "`upstream` 블록에 `keepalive`를 추가하고, `proxy_http_version 1.1`을 설정한 뒤 `Connection` 헤더를 비우세요."
     words: "업스트림 keepalive, nginx와 톰캣 사이, nginx 백엔드 연결 재사용"

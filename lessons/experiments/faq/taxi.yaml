@@ -45,10 +45,10 @@
   en:
     question: "Why does a WebSocket fail to connect behind nginx?"
     conclusion: "A WebSocket starts as an HTTP request with `Upgrade`, but nginx does not forward that header by default, so the app rejects the handshake."
-    fix: "Set `proxy_http_version 1.1`, and pass `Upgrade` and `Connection` with `proxy_set_header`."
+    fix: "Pass `Upgrade` and `Connection` with `proxy_set_header`, and before nginx `1.29.7` set `proxy_http_version 1.1`."
     words: "Upgrade header, WebSocket handshake fails with 400, WebSocket through nginx, works directly but not through the proxy, nginx WebSocket config"
   ko:
     question: "nginx 뒤에서는 왜 웹소켓이 연결되지 않나요?"
     conclusion: "웹소켓은 `Upgrade` 헤더가 있는 HTTP 요청으로 시작하는데, nginx가 기본적으로 이 헤더를 전달하지 않아 앱이 핸드셰이크를 거절합니다."
-    fix: "`proxy_http_version 1.1`을 설정하고, `proxy_set_header`로 `Upgrade`와 `Connection` 헤더를 전달하세요."
+    fix: "`proxy_set_header`로 `Upgrade`와 `Connection` 헤더를 전달하고, nginx `1.29.7` 미만이면 `proxy_http_version 1.1`도 설정하세요."
     words: "업그레이드 헤더, 웹소켓 핸드셰이크 실패, nginx 거치면 웹소켓 안 됨, nginx 웹소켓 설정"
