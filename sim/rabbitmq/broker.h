@@ -1,7 +1,7 @@
 /*
  * Internal interface of the `rabbitmq` component, which models RabbitMQ as a process with one
- * queue. Its defaults are those of RabbitMQ 4.2, but the classic queue's on-disk index and the
- * cluster's Mnesia tables are those of 3.10.
+ * queue. Its defaults are those of RabbitMQ 4.2, but the layout of the classic queue's files and
+ * the cluster's Mnesia tables are those of 3.10.
  *
  * Each connection has one channel, and its own Erlang process spends CPU time on the incoming
  * messages. The messages then wait for the queue, which is also a single Erlang process, so
@@ -28,6 +28,7 @@ enum broker_parameter {
     BROKER_DEAD_LETTER,
     BROKER_DELIVERY_LIMIT, /* UINT64_MAX means no limit. */
     BROKER_LAZY,
+    BROKER_CLASSIC_FSYNC,
     BROKER_WATERMARK, /* In thousandths. */
     BROKER_DISK_FREE_LIMIT,
     BROKER_HEARTBEAT, /* In ns. 0 disables heartbeats. */
@@ -176,9 +177,8 @@ struct broker {
     uint32_t mailbox_count;
     uint32_t flow_blocked; /* 1 if flow control has stopped channels from reading. */
     struct row_list ready; /* Sorted by `position`. */
-    /* Ready messages that a crash can lose: transient ones, unflushed ones, and those flushed
-     * but not synced. */
-    uint32_t transient, unwritten, unsynced;
+    /* Ready messages that a crash can lose: transient ones and unflushed ones. */
+    uint32_t transient, unwritten;
     uint32_t has_new_consumers; /* 1 if a channel may have CHANNEL_SUBSCRIBING. */
     uint64_t position_count;    /* The number of queue positions assigned so far. */
     uint64_t content_bytes;
@@ -226,8 +226,9 @@ struct broker {
     struct row_list settled; /* In the order of their acks. */
     struct vector confirms;  /* Confirms that are waiting for the flush. */
     struct vector segments;
-    uint32_t journal_file;  /* The journal. */
-    uint32_t next_flush;    /* The number of the next flush. */
+    struct vector cached_flushes; /* The flushes that only the kernel will write to the disk. */
+    uint32_t journal_file;        /* The journal. */
+    uint32_t next_flush;          /* The number of the next flush. */
     uint32_t written_flush; /* The number of the last flush that was written to the page cache. */
     uint32_t synced_flush;  /* The number of the last flush that reached the disk. */
     uint32_t pending_syncs; /* Pending fsyncs, which block the queue. */
@@ -492,9 +493,11 @@ void index_record_delivery(struct world *world, uint32_t id, const struct entry 
 bool index_record_ack(struct world *world, uint32_t id, struct entry *entry);
 /* Flushes now or sets the idle timer. Called when the queue has nothing else to do. */
 void index_flush_if_needed(struct world *world, uint32_t id);
-bool index_flush(struct world *world, uint32_t id); /* Returns false if no flush was started. */
+bool index_flush(struct world *world, uint32_t id); /* Returns true if an fsync has started. */
 void index_on_synced(struct world *world, uint32_t id, const struct payload *payload);
 void index_on_idle(struct world *world, uint32_t id);
+/* Returns the number of ready messages that are written, but that a power cut would lose. */
+uint32_t index_count_unsynced(const struct world *world, const struct broker *b);
 /* Discards everything that is not in the files, after the process has exited or the power has
  * failed. */
 void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cause cause);

@@ -3,15 +3,21 @@
  *
  * Publishes, deliveries and acks each add a record. Records stay in memory until a confirm needs
  * them, until the queue has been idle for 0.2 s, or until more than 32768 have accumulated since
- * the journal was emptied. They are then written and synced, which blocks the queue. Records that
- * are still in memory are lost with the process, so publishes without confirms are lost and acks
- * are forgotten (rabbit.loss.1, rabbit.twice.1, rabbit.journal.1; rabbit_queue_index.erl,
- * rabbit_amqqueue_process.erl).
+ * the journal was emptied. They are then written, and RabbitMQ 3 syncs them, which blocks the
+ * queue. Records that are still in memory are lost with the process, so publishes without confirms
+ * are lost and acks are forgotten (rabbit.loss.1, rabbit.twice.1, rabbit.journal.1;
+ * rabbit_queue_index.erl, rabbit_amqqueue_process.erl).
  *
- * When the journal is full, or the queue has been idle for a second, the journal is emptied into
- * segment files that each cover 16384 queue positions. A segment is deleted when all of its
- * messages have been acked.
+ * RabbitMQ 4 writes the records without an fsync, and confirms at once (rabbit.confirm-cost.2).
+ * They reach the disk with the kernel's writeback, so a power cut loses confirmed messages.
+ *
+ * When the journal is full, or a queue that fsyncs has been idle for a second, the journal is
+ * emptied into segment files that each cover 16384 queue positions. A segment is deleted when all
+ * of its messages have been acked.
  */
+#include <assert.h>
+#include <string.h>
+
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
@@ -21,6 +27,14 @@
 #define SEGMENT_POSITIONS   16384u
 #define PUBLISH_BYTES       60u /* Overhead besides the body: id, expiry and properties. */
 #define MARK_BYTES          8u  /* The size of a delivery or ack record. */
+
+/* A flush that was written without an fsync. */
+struct cached_flush {
+    uint64_t number;
+    uint64_t journal_length; /* The flush is on the disk once this much of the journal is. */
+};
+
+static void finish_cached_flush(struct world *world, uint32_t id);
 
 void index_file_name(const struct world *world, uint32_t id, struct text *name,
                      const char *base_name, uint64_t number)
@@ -63,6 +77,47 @@ bool index_record_ack(struct world *world, uint32_t id, struct entry *entry)
     entry->ack_flush = b->next_flush;
     add_index_record(b, MARK_BYTES);
     return true;
+}
+
+/* --- The page cache --------------------------------------------------------------------------- */
+
+static struct cached_flush *cached_flush_at(const struct world *world, const struct broker *b,
+                                            uint32_t index)
+{
+    assert(index < b->cached_flushes.count);
+    return vector_at(&world->region, &b->cached_flushes, index);
+}
+
+/* Returns how many of the cached flushes the kernel has written back. */
+static uint32_t count_written_back(const struct world *world, const struct broker *b)
+{
+    uint32_t count = 0;
+    while (count < b->cached_flushes.count && cached_flush_at(world, b, count)->journal_length <=
+                                                  file_at(world, b->journal_file)->durable)
+        count++;
+    return count;
+}
+
+/* Returns the number of the last flush that is known to be on the disk. */
+static uint32_t find_synced_flush(const struct world *world, const struct broker *b)
+{
+    const uint32_t count = count_written_back(world, b);
+    if (count == 0)
+        return b->synced_flush;
+    return (uint32_t)cached_flush_at(world, b, count - 1)->number;
+}
+
+static void forget_written_back(struct world *world, struct broker *b)
+{
+    const uint32_t count = count_written_back(world, b);
+    if (count == 0)
+        return;
+
+    struct cached_flush *flushes = cached_flush_at(world, b, 0);
+    b->synced_flush = (uint32_t)flushes[count - 1].number;
+    b->cached_flushes.count -= count;
+    memmove(flushes, flushes + count, b->cached_flushes.count * sizeof *flushes);
+    memset(flushes + b->cached_flushes.count, 0, count * sizeof *flushes);
 }
 
 /* --- Writing ---------------------------------------------------------------------------------- */
@@ -131,6 +186,7 @@ static void set_index_idle_timer(struct world *world, uint32_t id)
     b->idle_timer = world_at(world, due_ns, id, BROKER_EVENT_IDLE, &empty_payload);
 }
 
+/* Returns true if an fsync has started. */
 static bool flush_index(struct world *world, uint32_t id, bool to_segments)
 {
     struct broker *b = broker_of(world, id);
@@ -141,10 +197,15 @@ static bool flush_index(struct world *world, uint32_t id, bool to_segments)
         return false;
     }
     b->written_flush = b->next_flush++;
-    b->unsynced = b->unwritten;
     b->unwritten = 0;
     b->unflushed_records = 0;
     b->record_bytes = 0;
+    forget_written_back(world, b);
+    if (!to_segments && parameter_get(world, id, BROKER_CLASSIC_FSYNC) == 0) {
+        finish_cached_flush(world, id);
+        return false;
+    }
+
     for (uint32_t i = 0; to_segments && i < b->segments.count; i++) {
         const struct segment *segment = vector_at(&world->region, &b->segments, i);
         const struct file *file = file_at(world, segment->file);
@@ -155,6 +216,7 @@ static bool flush_index(struct world *world, uint32_t id, bool to_segments)
     }
     if (to_segments) {
         file_truncate(world, b->journal_file, 0);
+        vector_clear(&world->region, &b->cached_flushes);
         b->journal_count = 0;
     }
     if (b->pending_syncs == 0) {
@@ -190,7 +252,7 @@ void index_on_idle(struct world *world, uint32_t id)
         set_index_idle_timer(world, id);
     else if (b->unflushed_records != 0)
         index_flush(world, id);
-    else
+    else if (parameter_get(world, id, BROKER_CLASSIC_FSYNC) != 0)
         flush_index(world, id, true);
 }
 
@@ -236,12 +298,21 @@ static void send_pending_confirms(struct world *world, uint32_t id)
     vector_clear(&world->region, &b->confirms);
 }
 
+static void finish_cached_flush(struct world *world, uint32_t id)
+{
+    struct broker *b = broker_of(world, id);
+    struct cached_flush *flush = vector_push(&world->region, &b->cached_flushes, sizeof *flush);
+    if (flush != nullptr)
+        *flush = (struct cached_flush){b->written_flush, file_at(world, b->journal_file)->length};
+    free_settled_entries(world, id);
+    send_pending_confirms(world, id);
+}
+
 void index_on_synced(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct broker *b = broker_of(world, id);
     if (b->pending_syncs == 0 || --b->pending_syncs != 0)
         return;
-    b->unsynced = 0;
     if (payload->u64[2] == FILE_OK) {
         b->synced_flush = b->written_flush;
         trace(world, id, TRACE_INDEX_SYNCED, b->written_flush, b->confirms.count);
@@ -266,6 +337,33 @@ static bool is_index_durable(const struct world *world, const struct broker *b)
         durable = durable && file->durable == file->length;
     }
     return durable;
+}
+
+/* Returns the number of the last flush that a power cut leaves. */
+static uint32_t find_durable_flush(const struct world *world, const struct broker *b)
+{
+    if (b->cached_flushes.count == 0 && is_index_durable(world, b))
+        return b->written_flush;
+    return find_synced_flush(world, b);
+}
+
+/* The ready list is sorted by position, so the unsynced messages are at its end. */
+uint32_t index_count_unsynced(const struct world *world, const struct broker *b)
+{
+    const uint32_t durable_flush = find_durable_flush(world, b);
+    if (durable_flush == b->written_flush)
+        return 0;
+
+    uint32_t count = 0;
+    for (uint32_t i = b->ready.last; i != 0; i = entry_at(world, b, i)->prev) {
+        const struct entry *e = entry_at(world, b, i);
+        if (e->publish_flush != 0 && e->publish_flush <= durable_flush)
+            break;
+        const bool awaits_confirm = e->confirm_channel != 0 && b->pending_syncs != 0 &&
+                                    e->publish_flush == b->written_flush;
+        count += e->publish_flush != 0 && e->publish_flush <= b->written_flush && !awaits_confirm;
+    }
+    return count;
 }
 
 /* Requeues the messages whose acks were not persisted, and returns their number. */
@@ -340,8 +438,11 @@ void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cau
     for (uint32_t i = 1; i <= b->channels.count; i++)
         queue_requeue_unacked(world, id, i);
     dead_letters_requeue(world, id);
-    uint32_t last_durable_flush =
-        cause != LOST_POWER || is_index_durable(world, b) ? b->written_flush : b->synced_flush;
+    uint32_t last_durable_flush = b->written_flush;
+    if (cause == LOST_POWER) {
+        last_durable_flush = b->synced_flush = find_durable_flush(world, b);
+        vector_clear(&world->region, &b->cached_flushes);
+    }
     uint32_t lost = discard_queue_mailbox(world, id, cause);
     uint32_t requeued = requeue_unpersisted_acks(world, id, last_durable_flush);
     lost += drop_unpersisted_ready(world, id, last_durable_flush, cause);
@@ -351,7 +452,7 @@ void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cau
         trace(world, id, TRACE_ACKS_FORGOTTEN, requeued, 0);
     world_cancel_timer(world, &b->idle_timer);
     b->unacked_count = b->pending_syncs = b->unflushed_records = b->journal_count = 0;
-    b->transient = b->unwritten = b->unsynced = 0;
+    b->transient = b->unwritten = 0;
     b->record_bytes = b->content_bytes = 0;
     vector_clear(&world->region, &b->confirms);
 }
@@ -365,6 +466,7 @@ void index_open(struct world *world, uint32_t id)
     b->journal_file = file_find(world, id, path);
     if (b->journal_file == 0) { /* This is a new disk or the first start. */
         b->written_flush = b->synced_flush = 0;
+        vector_clear(&world->region, &b->cached_flushes);
         index_discard_unpersisted(world, id, LOST_DISK);
         vector_clear(&world->region, &b->segments);
         b->journal_file = file_create(world, id, path);

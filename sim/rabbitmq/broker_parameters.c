@@ -51,6 +51,12 @@ const struct parameter broker_parameters[] = {
                      "always does since 3.12",
                      "classic 큐의 대기 메시지를 메모리 대신 디스크에 보관합니다. RabbitMQ "
                      "3.12부터는 항상 이렇게 동작합니다"},
+    [BROKER_CLASSIC_FSYNC] =
+        {"classic_fsync", UNIT_BOOLEAN, 0, 1, "no", NULL, false,
+         "A classic queue fsyncs before it confirms, as in RabbitMQ 3. "
+         "Otherwise a power cut can lose confirmed messages",
+         "RabbitMQ 3처럼 classic 큐가 confirm 전에 fsync합니다. 끄면 confirm된 "
+         "메시지도 정전으로 유실될 수 있습니다"},
     [BROKER_WATERMARK] = {"vm_memory_high_watermark", UNIT_FACTOR, 0, FACTOR_ONE, "0.6", NULL, true,
                           "Fraction of host memory above which publishers are blocked",
                           "호스트 메모리 중 이 비율을 넘게 사용하면 발행을 차단합니다"},
@@ -117,7 +123,7 @@ static bool read_risk_kill(struct world *world, uint32_t id, struct value *value
 static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
 {
     const struct broker *b = broker_of(world, id);
-    value->number = b->transient + b->unwritten + b->unsynced;
+    value->number = b->transient + b->unwritten + index_count_unsynced(world, b);
     return true;
 }
 

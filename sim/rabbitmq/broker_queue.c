@@ -16,7 +16,7 @@
 /* A larger body goes to the shared message store, whose index stays in memory (rabbit.lazy.2). */
 #define EMBEDDED_BODY_BYTES 4096u
 #define STORE_INDEX_BYTES   221u
-#define QUORUM_BYTES        32u /* The body is only on disk once the log has rolled over (raft_log.c). */
+#define QUORUM_BYTES 32u /* The body is only on disk once the log has rolled over (raft_log.c). */
 /* credit_flow_default_credit. At this mailbox size, channels wait for the queue. */
 #define MAILBOX_MAX 400u
 
@@ -83,9 +83,6 @@ static void update_ready_counts(struct broker *b, const struct entry *e, uint32_
         b->transient += delta;
     else if (e->confirm_channel == 0 && e->publish_flush == b->next_flush)
         b->unwritten += delta;
-    else if (e->confirm_channel == 0 && b->pending_syncs != 0 &&
-             e->publish_flush == b->written_flush)
-        b->unsynced += delta;
 }
 
 void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry)

@@ -359,7 +359,7 @@ static void apply_consume(struct world *world, uint32_t id, const struct raft_co
     queue_record_requeue(world, id, (uint32_t)c->key, 0);
     if (consumer_find(world, r, c->node, c->channel, c->channel_serial, 0) != 0)
         return; /* The consumer has already been registered again. */
-    for (uint16_t index = 0; index < c->tag; index++) {
+    for (uint16_t index = 0; index < (uint16_t)c->tag; index++) {
         while (consumer <= r->consumers.count && raft_consumer_at(world, r, consumer)->node != 0)
             consumer++;
         if (consumer > r->consumers.count &&

@@ -112,6 +112,7 @@ static void apply_old_rabbitmq_defaults(const struct compose_service *service, b
         const char *parameter, *old_value;
         bool belongs_to_queue; /* Only the first node of a cluster has the queue's settings. */
     } defaults[] = {{3, 12, "lazy", "no", false},
+                    {4, 0, "classic_fsync", "yes", false},
                     {4, 0, "vm_memory_high_watermark", "0.4", false},
                     {4, 0, "delivery-limit", "unlimited", true}};
     const char *image = service->image;

@@ -74,7 +74,7 @@ static void only_nodes_that_the_file_joins_form_a_cluster(void **)
 {
     import_sample("04-two-queues.yml");
     assert_line("add rabbitmq event-queue on event-queue-host delivery-limit=unlimited "
-                "vm_memory_high_watermark=0.4 restart_by=docker");
+                "classic_fsync=yes vm_memory_high_watermark=0.4 restart_by=docker");
     import_sample("05-two-logs.yml");
     assert_line("add kafka audit-1 on audit-1-host restart_by=docker");
     assert_output_has(" to=audit-1 op=produce");
@@ -93,8 +93,9 @@ static void only_nodes_that_the_file_joins_form_a_cluster(void **)
 static void an_older_rabbitmq_image_keeps_its_defaults(void **)
 {
     static const char before_3_12[] =
-        " delivery-limit=unlimited lazy=no vm_memory_high_watermark=0.4";
-    static const char before_4[] = " delivery-limit=unlimited vm_memory_high_watermark=0.4";
+        " delivery-limit=unlimited lazy=no classic_fsync=yes vm_memory_high_watermark=0.4";
+    static const char before_4[] =
+        " delivery-limit=unlimited classic_fsync=yes vm_memory_high_watermark=0.4";
     static const struct {
         const char *image, *settings;
     } cases[] = {{"rabbitmq:3.9.29-alpine", before_3_12},
@@ -139,8 +140,9 @@ static void rabbitmq_config_overrides_an_old_default(void **)
         "  a: {image: 'rabbitmq:3', volumes: ['./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf']}\n"
         "  b: {image: 'rabbitmq:3', environment: [JOIN_CLUSTER_HOST=a]}\n");
     assert_int_equal(sh("$O import mq.yml > my.lab && cat my.lab"), 0);
-    assert_output_has("a on a-host delivery-limit=unlimited vm_memory_high_watermark=0.7 restart");
-    assert_output_has("b on b-host join=a vm_memory_high_watermark=0.4 restart");
+    assert_output_has("a on a-host delivery-limit=unlimited classic_fsync=yes "
+                      "vm_memory_high_watermark=0.7 restart");
+    assert_output_has("b on b-host join=a classic_fsync=yes vm_memory_high_watermark=0.4 restart");
     assert_run_passes("run 1s\n");
 }
 
