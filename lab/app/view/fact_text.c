@@ -186,6 +186,8 @@ static const struct words fact_loss_reasons[LOSS_REASONS] = {
     [LOSS_TRANSIENT_QUEUE] = {{"because the queue was not durable", "큐가 durable이 아니어서"}},
     [LOSS_TRANSIENT_MESSAGES] = {{"because they were not persistent",
                                   "persistent로 발행하지 않은"}},
+    [LOSS_UNSYNCED_QUEUE] = {{"because a classic queue does not fsync",
+                              "클래식 큐가 fsync하지 않아"}},
     [LOSS_NO_CONFIRMS] = {{"because publisher confirms were off", "publisher confirm이 없어"}}};
 
 /* A destroyed host first loses its power, and the ledger records that as the cause. */

@@ -1,4 +1,4 @@
-/* `view: orders` shows whether a RabbitMQ queue's messages are in memory or on disk.
+/* `view: orders` shows whether a RabbitMQ queue's messages are in memory or in files.
  * `view: mails` shows a worker that empties the queue, and the customers who get duplicates. */
 #include "lab/pictures/box_chain.h"
 #include "lab/pictures/queues/consumers.h"
@@ -105,7 +105,7 @@ static void show_storage(struct frame_context *frame, struct storage storage, st
     const char *memory =
         frame_context_amount(frame, STYLE_WARN, storage.memory, "%s in memory", "메모리 %s건");
     const char *disk =
-        frame_context_amount(frame, STYLE_GOOD, storage.disk, "%s on disk", "디스크 %s건");
+        frame_context_amount(frame, STYLE_GOOD, storage.disk, "%s in files", "파일 %s건");
     bool mostly_memory = storage.memory > storage.disk;
     box->lines[0] =
         storage.lost ? frame_context_amount(frame, STYLE_BAD, storage.lost, "%s lost", "%s건 유실")

@@ -31,7 +31,7 @@ static enum loss_reason loss_reason_of_redis(const struct world *world, uint32_t
     return LOSS_OLD_SNAPSHOT;
 }
 
-/* A durable queue confirms a persistent message only once it is on the disk. */
+/* A durable queue confirms a persistent message only once it is in a file. */
 static enum loss_reason loss_reason_of_rabbitmq(const struct world *world, uint32_t id,
                                                 enum ledger_cause cause)
 {
@@ -40,6 +40,12 @@ static enum loss_reason loss_reason_of_rabbitmq(const struct world *world, uint3
             return LOSS_TRANSIENT_QUEUE;
         if (loss_reason_any_has(world, KIND_CLIENT, "persistent", "no"))
             return LOSS_TRANSIENT_MESSAGES;
+        /* Without confirms, neither they nor an fsync would be enough. */
+        if (cause == LOST_POWER && !parameter_by_name(world, id, "classic_fsync")) {
+            if (loss_reason_any_has(world, KIND_CLIENT, "confirms", "yes"))
+                return LOSS_UNSYNCED_QUEUE;
+            return LOSS_UNEXPLAINED;
+        }
     }
 
     /* A consumer that acknowledges early also loses the messages on its own connection. */

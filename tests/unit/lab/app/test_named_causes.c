@@ -75,6 +75,8 @@ static const struct claim_type {
     {"did not wait for fsync", .symptom = SYMPTOM_LOSS, .setting = "fsync=no", .replacement = ""},
     {"queue was not durable", .symptom = SYMPTOM_LOSS, .setting = "durable=no", .replacement = ""},
     {"not persistent", .symptom = SYMPTOM_LOSS, .setting = "persistent=no", .replacement = ""},
+    {"classic queue does not fsync", .symptom = SYMPTOM_LOSS, .setting = "add rabbitmq mq on r",
+     .replacement = "add rabbitmq mq on r type=quorum"},
     {"confirms were off", .symptom = SYMPTOM_LOSS, .setting = "op=publish",
      .replacement = "op=publish confirms=yes"},
     {"replication is asynchronous", .symptom = SYMPTOM_LOSS, .cure = "set users wait=1\n"},

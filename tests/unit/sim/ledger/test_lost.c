@@ -331,10 +331,11 @@ static void archived_wal_extends_a_base_backup(void **)
 
 /* --- Brokers ---------------------------------------------------------------------------------- */
 
-static void a_durable_queue_loses_its_messages_only_with_its_disk(void **)
+static void a_queue_that_fsyncs_loses_its_messages_only_with_its_disk(void **)
 {
-    struct world *world = open_loss_world(
-        "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"));
+    struct world *world =
+        open_loss_world("add rabbitmq db on a durable=yes classic_fsync=yes;" ORDERS(
+            "to=db op=publish persistent=yes confirms=yes"));
     const int64_t persistent = run_write_load_for_ms(world, 1000);
     plain_say(world, "set orders persistent=no");
     const int64_t total = run_write_load_for_ms(world, 1000);
@@ -354,7 +355,8 @@ static void a_durable_queue_loses_its_messages_only_with_its_disk(void **)
 static void processed_messages_are_not_lost_with_the_broker(void **)
 {
     static const char *const brokers[] = {
-        "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"),
+        "add rabbitmq db on a durable=yes classic_fsync=yes;" ORDERS(
+            "to=db op=publish persistent=yes confirms=yes"),
         "add kafka db on a;" ORDERS("to=db op=produce acks=all")};
     for (size_t i = 0; i < sizeof brokers / sizeof *brokers; i++) {
         struct world *world = open_loss_world(brokers[i]);
@@ -448,7 +450,7 @@ int main(void)
         cmocka_unit_test(a_database_replica_keeps_its_writes_in_any_state),
         cmocka_unit_test(a_dump_on_another_host_keeps_its_writes),
         cmocka_unit_test(archived_wal_extends_a_base_backup),
-        cmocka_unit_test(a_durable_queue_loses_its_messages_only_with_its_disk),
+        cmocka_unit_test(a_queue_that_fsyncs_loses_its_messages_only_with_its_disk),
         cmocka_unit_test(processed_messages_are_not_lost_with_the_broker),
         cmocka_unit_test(replicated_messages_survive_until_the_last_disk),
         cmocka_unit_test(a_single_kafka_broker_loses_its_page_cache_in_a_power_cut),

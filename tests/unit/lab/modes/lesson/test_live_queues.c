@@ -32,15 +32,15 @@ static void orders_are_in_memory_or_on_disk(void **)
     struct lab *lab = scenario_open(&scenario);
     run_to(lab, 5000);
     assert_shows(lab, " queued");
-    assert_hides(lab, "? on disk");
+    assert_hides(lab, "? in files");
     assert_hides(lab, "in memory");
     guess(lab, "200");
     run_to(lab, 28000);
     assert_counts(lab, " ", metric(lab, "plain:mq.at_risk_kill"), " in memory");
-    assert_counts(lab, " ", metric(lab, "confirmed:mq.ready"), " on disk");
+    assert_counts(lab, " ", metric(lab, "confirmed:mq.ready"), " in files");
     for (uint64_t ms = 31000; ms < 41000; ms += 3000) { /* The broker reports nothing now. */
         run_to(lab, ms);
-        assert_counts(lab, " ", 4100, " on disk");
+        assert_counts(lab, " ", 4100, " in files");
         assert_counts(lab, " ", 4101, " lost");
     }
     to_its_end(lab);
