@@ -1,9 +1,7 @@
-// Gives Debian's Node.js the globals that the pasted client expects. The first argument is the page's URL.
-import { webcrypto } from 'node:crypto';
+// Gives Node.js the globals that the pasted client expects. The first argument is the page's URL.
 import { setTimeout as sleep } from 'node:timers/promises';
 import WebSocket from 'ws';
 
-globalThis.crypto ??= webcrypto;
 globalThis.location = new URL(process.argv[2]);
 globalThis.WebSocket = WebSocket;
 // Each user stands for a separate browser, so this shared storage keeps nothing.
