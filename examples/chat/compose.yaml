@@ -25,7 +25,7 @@ x-chat: &chat
 services:
   # This container only holds the network, so that any server can restart.
   network:
-    image: debian:12-slim
+    image: debian:13-slim
     command: [sleep, infinity]
     init: true
     ports: ['127.0.0.1:8080:8080', '127.0.0.1:9090:9090']
@@ -83,7 +83,7 @@ services:
 
   prometheus:
     <<: *server
-    image: prom/prometheus:v2.42.0
+    image: prom/prometheus:v3.16.0
     volumes:
       - ./config/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ./config/chat-alerts.yml:/etc/prometheus/chat-alerts.yml:ro
