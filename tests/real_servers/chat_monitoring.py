@@ -5,8 +5,7 @@ from pathlib import Path
 
 from answers import Step
 from pasted_java import SpringApp, compile_java, read_app
-from spring_programs import STOMP_JARS, TOMCAT_JARS
-from staging import ACTUATOR_JARS
+from spring_programs import ACTUATOR_JARS, STOMP_JARS, TOMCAT_JARS
 from web_servers import Backend
 from workspace import LOOPBACK, Workspace, expect_match
 

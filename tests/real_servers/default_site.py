@@ -12,7 +12,7 @@ from drill_hosts import DrillHost
 from drill_web_hosts import APP_PORT, NginxHost
 from hosts import Host, Network
 from pasted_java import SpringApp, compile_java, read_app
-from spring_programs import JDBC_JARS, JPA_JARS, JSON_JARS, REDIS_JARS, TOMCAT_JARS
+from spring_programs import CACHE_JARS, JDBC_JARS, JPA_JARS, JSON_JARS, REDIS_JARS, SESSION_JARS, TOMCAT_JARS
 from workspace import SERVERS, Failure, Process, Workspace, expect, expect_equal, expect_match
 
 # A world may name its programs, their connections and its load. Any other setting would be tuning. The kinds start in this order.
@@ -21,7 +21,7 @@ SETTINGS = {"machine": set(), "mysql": set(), "store": set(), "server": {"stack"
 WEB_AND_JPA_JARS = "|".join([TOMCAT_JARS, JSON_JARS, JDBC_JARS, JPA_JARS])
 # Only WebFlux and Kafka bring Netty's native transport, so the shop would not have it.
 LETTUCE_JARS = f"(?!netty-transport-(native|classes)-epoll)({REDIS_JARS})"
-STARTER_JARS = {"sessions": rf"{LETTUCE_JARS}|spring-session-[\w-]+", "cache": f"{LETTUCE_JARS}|spring-context-support"}
+STARTER_JARS = {"sessions": f"{LETTUCE_JARS}|{SESSION_JARS}", "cache": f"{LETTUCE_JARS}|{CACHE_JARS}"}
 SCHEMA = """CREATE DATABASE shop;
 CREATE TABLE shop.product (id INT PRIMARY KEY);
 INSERT INTO shop.product VALUES {rows};

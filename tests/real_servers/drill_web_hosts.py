@@ -8,12 +8,12 @@ from drill_hosts import DrillHost
 from drill_users import parse_seconds
 from hosts import Network
 from pasted_java import compile_java, libraries, read_app
-from spring_programs import QUICK_START, TOMCAT_JARS
+from spring_programs import ACTUATOR_JARS, QUICK_START, TOMCAT_JARS
 from workspace import SERVERS, TIMEOUT_S, Workspace, expect
 
 APP_PORT = 8080
 HOST_CORES = 2
-JARS = rf"{TOMCAT_JARS}|spring-boot-actuator(-autoconfigure)?|jackson-(core|databind|annotations)"
+JARS = rf"{TOMCAT_JARS}|{ACTUATOR_JARS}|jackson-(core|databind|annotations)"
 PROPERTIES = {"port": "server.port", "shutdown": "server.shutdown", "keepalive_timeout": "server.tomcat.keep-alive-timeout"}
 DELAYS = ("startup", "external")
 JVM_OPTIONS = (*QUICK_START, "-Xmn64m", "-Xmx1g", "-XX:-UsePerfData", "-Dspring.backgroundpreinitializer.ignore=true",

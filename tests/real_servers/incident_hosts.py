@@ -8,10 +8,10 @@ from drill_hosts import DrillHost, RedisHost
 from drill_web_hosts import HOST_CORES, NginxHost
 from hosts import Network
 from pasted_java import compile_java, libraries, read_app
-from spring_programs import JDBC_JARS, JPA_JARS, QUICK_START, REDIS_JARS, STOMP_JARS, TOMCAT_JARS
+from spring_programs import ACTUATOR_JARS, JDBC_JARS, JPA_JARS, QUICK_START, REDIS_JARS, SESSION_JARS, STOMP_JARS, TOMCAT_JARS
 from workspace import SERVERS, Workspace, expect_match
 
-JARS = "|".join([TOMCAT_JARS, STOMP_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS, r"spring-session-[\w-]+|spring-boot-actuator(-autoconfigure)?"])
+JARS = "|".join([TOMCAT_JARS, STOMP_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS, SESSION_JARS, ACTUATOR_JARS])
 # The JVM sees a host with two cores and 1 GiB, on which it would also choose the serial collector.
 JVM_OPTIONS = (*QUICK_START, "-XX:ActiveProcessorCount=2", "-XX:MaxRAM=1g", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")
 SITE = """server {

@@ -8,7 +8,7 @@ from pathlib import Path
 from lessons import ROOT
 from workspace import LOOPBACK, Workspace, expect, expect_match
 
-TARGET = ROOT / f"examples/spring/target/boot{os.environ.get('OUTAGE_BOOT', '3')}"
+TARGET = ROOT / f"examples/spring/target/boot{os.environ.get('OUTAGE_BOOT', '4')}"
 # The other examples' libraries would add their own memory, and their clients would look for servers.
 COMMON_JARS = (r"spring-(core|jcl|beans|aop|context|expression|web)|spring-boot(-autoconfigure|-web-server)?|commons-logging"
                r"|micrometer-(observation|commons)|logback-\w+|slf4j-api|jul-to-slf4j|jakarta.annotation-api|jspecify")
@@ -17,6 +17,9 @@ WEBFLUX_JARS = r"(netty|reactor-netty)-[\w-]+|reactor-core|reactive-streams|spri
 JDBC_JARS = r"spring-(jdbc|tx)|HikariCP|mysql-connector-j|spring-boot-(jdbc|sql|transaction|persistence)"
 R2DBC_JARS = r"spring-(r2dbc|tx)|r2dbc-\w+|reactor-pool|spring-boot-(r2dbc|sql|transaction|persistence)"
 JSON_JARS = r"jackson-[\w-]+|spring-boot-jackson"
+ACTUATOR_JARS = r"spring-boot-(actuator|actuator-autoconfigure|health)"
+SESSION_JARS = r"spring-(boot-)?session[\w-]*"
+CACHE_JARS = r"spring-context-support|spring-boot-cache"
 STOMP_JARS = f"spring-messaging|{JSON_JARS}"
 REDIS_JARS = (r"spring-(tx|oxm|data-(redis|keyvalue|commons))|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core|reactive-streams"
               r"|spring-boot-(data-redis|data-commons|netty)")

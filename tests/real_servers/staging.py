@@ -11,13 +11,12 @@ from cell_script import Script, quantity
 from deployment import HTTP_PORT, downtime_s
 from hosts import SUBNET, Host, Network
 from pasted_java import SpringApp, compile_java
-from spring_programs import TOMCAT_JARS
+from spring_programs import ACTUATOR_JARS, TOMCAT_JARS
 from workspace import LOOPBACK, SERVERS, Process, Workspace, expect, expect_equal
 
 SHOP_JARS = (rf"{TOMCAT_JARS}|spring-(tx|oxm|data-redis|data-commons|data-keyvalue)|lettuce-core|redis-authx-core|reactor-core|reactive-streams"
              r"|netty-(common|buffer|handler|transport|transport-native-unix-common|resolver|resolver-dns|codec|codec-base|codec-dns)"
              r"|jackson-(core|databind|annotations)|spring-boot-(jackson|data-redis|data-commons|netty|persistence|transaction)")
-ACTUATOR_JARS = r"spring-boot-(actuator|actuator-autoconfigure|health)"
 SHOP = """
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.http.HttpStatus;

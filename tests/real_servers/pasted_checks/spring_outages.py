@@ -8,11 +8,10 @@ from databases import MySql
 from pasted_dependencies import expect_dependencies
 from pasted_java import SpringApp, code_of, compile_java
 from redis_server import Redis
-from spring_programs import JDBC_JARS, REDIS_JARS, TOMCAT_JARS
+from spring_programs import CACHE_JARS, JDBC_JARS, REDIS_JARS, SESSION_JARS, TOMCAT_JARS
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
 
-JARS = f"{TOMCAT_JARS}|{REDIS_JARS}|spring-context-support|spring-boot-cache"
-SESSION_JARS = rf"{JARS}|spring-(boot-)?session[\w-]*"
+JARS = f"{TOMCAT_JARS}|{REDIS_JARS}|{CACHE_JARS}"
 SHOP = """
 import jakarta.servlet.http.HttpSession;
 import org.springframework.cache.annotation.*;
@@ -75,7 +74,7 @@ def a_login_survives_its_server_only_in_redis(workspace: Workspace, lab: Lab) ->
     expect_equal(visit(plain, "/user"), "guest", "the user after a crash without the block")
 
     yaml = workspace.fill("".join(code_of(steps, "yaml")), {"10.0.0.11": "HOST"}).replace("HOST", LOOPBACK)
-    first, second = (SpringApp(workspace, classes, SESSION_JARS, yaml, [f"-Dspring.data.redis.port={redis.port}"]) for _ in range(2))
+    first, second = (SpringApp(workspace, classes, f"{JARS}|{SESSION_JARS}", yaml, [f"-Dspring.data.redis.port={redis.port}"]) for _ in range(2))
     log_in_and_crash(first)
     expect_equal([visit(first, "/user"), visit(second, "/user")], ["member", "member"], "the user on the restarted server and on the other one")
     expect_equal(len(redis.inspect(steps[-1].code).split()), 1, "the sessions in Redis")
