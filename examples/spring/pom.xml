@@ -240,12 +240,12 @@
                 <artifactItem>
                   <groupId>io.github.openfeign</groupId>
                   <artifactId>feign-form</artifactId>
-                  <version>${feign.version}</version>
+                  <version>${feign-form.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.github.openfeign</groupId>
                   <artifactId>feign-form-spring</artifactId>
-                  <version>${feign.version}</version>
+                  <version>${feign-form.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -292,15 +292,13 @@
   <profiles>
     <profile>
       <id>boot3</id>
-      <activation>
-        <activeByDefault>true</activeByDefault>
-      </activation>
       <properties>
         <boot.version>3.5.16</boot.version>
         <boot.folder>boot3</boot.folder>
         <redisson.version>3.52.0</redisson.version>
         <cloud.version>4.3.3</cloud.version>
         <feign.version>13.6.1</feign.version>
+        <feign-form.version>13.6.1</feign-form.version>
       </properties>
       <dependencies>
         <dependency>
@@ -333,12 +331,16 @@
     </profile>
     <profile>
       <id>boot4</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <properties>
         <boot.version>4.2.1</boot.version>
         <boot.folder>boot4</boot.folder>
         <redisson.version>4.9.0</redisson.version>
         <cloud.version>5.1.1</cloud.version>
-        <feign.version>13.17</feign.version>
+        <feign.version>13.20</feign.version>
+        <feign-form.version>13.17</feign-form.version>
       </properties>
       <dependencies>
         <dependency>

@@ -10,7 +10,7 @@ from spring_programs import QUICK_START, WEBFLUX_JARS
 from web_servers import request
 from workspace import LOOPBACK, Process, Workspace, expect, expect_match
 
-BOOT = os.environ.get("OUTAGE_BOOT", "3")
+BOOT = os.environ.get("OUTAGE_BOOT", "4")
 LOGBACK = """<configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender>
   <root level="${level}"><appender-ref ref="out"/></root>
