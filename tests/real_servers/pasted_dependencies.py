@@ -9,9 +9,9 @@ from workspace import expect
 
 
 def expect_dependencies(steps: Iterable[Step]) -> None:
-    # A block names Boot 4's libraries only in a comment.
-    if TARGET.name != "boot3":
+    # A block names Boot 3.5's libraries only in a comment.
+    if TARGET.name != "boot4":
         return
-    for group, artifact in re.findall(r"(?m)^implementation '([^:]+):(.+)'$", "\n".join(code_of(steps, "gradle"))):
+    for group, artifact in re.findall(r"(?m)^implementation[ (]\s*'([^:]+):(.+)'\)?$", "\n".join(code_of(steps, "gradle"))):
         folder = f"/{group.replace('.', '/')}/{artifact.replace(':', '/')}/"
         expect(any(folder in jar for jar in libraries(".*")), f"examples/spring does not use {group}:{artifact}")

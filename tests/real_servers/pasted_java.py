@@ -63,12 +63,13 @@ def compile_java(workspace: Workspace, sources: Iterable[str] = (), jars: str = 
     files = []
     for number, source in enumerate([APPLICATION, *sources]):
         name = expect_match(r"^(?:\w+ )*?(?:class|record|interface|enum) (\w+)", source)[1]
-        if TARGET.name == "boot4":
-            source = re.sub(r"(?m)^// Boot 4: (\S+)\nimport .*", r"import \1;", source)
+        if TARGET.name == "boot3":
+            source = re.sub(r"(?m)^// Boot 3\.5: (\S+)\nimport .*", r"import \1;", source)
         package = "" if re.search(r"(?m)^package ", source) else "package app; "
         files.append(workspace.write(f"{folder.name}/{number}/{name}.java", package + source.replace(YOUR_PACKAGE, "app")))
-    workspace.run("javac", *(f"-J{option}" for option in QUICK_START), "-proc:none", "-parameters", "-encoding", "UTF-8",
-                  "-cp", ":".join(libraries(jars)), "-d", folder / "classes", *files)
+    output = workspace.run("javac", *(f"-J{option}" for option in QUICK_START), "-proc:none", "-parameters", "-encoding", "UTF-8",
+                           "-cp", ":".join(libraries(jars)), "-d", folder / "classes", *files)
+    expect("[removal]" not in output, f"the code uses an API that is marked for removal:\n{output}")
     return folder / "classes"
 
 

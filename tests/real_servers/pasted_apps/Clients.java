@@ -4,7 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Map;
 import java.util.function.Function;
-import org.springframework.boot.web.client.RestTemplateBuilder;
+// Boot 3.5: org.springframework.boot.web.client.RestTemplateBuilder
+import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
@@ -13,7 +14,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
-/** Has the blocking HTTP clients, each created in a usual way, and the API that they call. */
+/** Has the blocking HTTP clients, each created in a usual way, and the API that they call. Existing apps still use RestTemplate. */
+@SuppressWarnings("removal")
 @EnableFeignClients
 @RestController
 public class Clients {

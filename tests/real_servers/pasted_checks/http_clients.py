@@ -5,7 +5,7 @@ from answers import Lab, pasted
 from lessons import ROOT, read_page
 from pasted_checks.keep_alive import RacingLink
 from pasted_java import SpringApp, compile_java, read_app
-from spring_programs import TARGET, TOMCAT_JARS
+from spring_programs import TOMCAT_JARS
 from workspace import Workspace, expect, expect_equal
 
 JARS = f"{TOMCAT_JARS}|feign|spring-boot-(restclient|http-client)"
@@ -35,8 +35,5 @@ def find_obedient_clients(app: SpringApp) -> tuple[set[str], set[str]]:
 def only_the_named_http_clients_ignore_the_limits(workspace: Workspace, lab: Lab) -> None:
     idle_limit = lab.answer("keep-alive", "reuse").steps()[0].code
     timeouts = read_page(ROOT / "lessons/07-handshake/en.md").blocks[2].text
-    source = read_app("Clients")
-    if TARGET.name == "boot4":
-        source = source.replace("boot.web.client.", "boot.restclient.")
-    app = SpringApp(workspace, compile_java(workspace, [source], JARS), JARS, timeouts, [f"@{workspace.write('http.args', idle_limit)}"])
+    app = SpringApp(workspace, compile_java(workspace, [read_app("Clients")], JARS), JARS, timeouts, [f"@{workspace.write('http.args', idle_limit)}"])
     expect_equal(find_obedient_clients(app), (INJECTED | STATIC, INJECTED | {"Feign"}), "the clients with an idle limit, and with a timeout")

@@ -2,7 +2,7 @@ package chat;
 
 import io.lettuce.core.SocketOptions;
 import java.time.Duration;
-import org.springframework.boot.autoconfigure.data.redis.*;
+import org.springframework.boot.data.redis.autoconfigure.*;
 import org.springframework.context.annotation.*;
 
 // A subscriber only reads, so no timeout reveals a dead Redis host.

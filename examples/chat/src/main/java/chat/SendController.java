@@ -1,11 +1,11 @@
 package chat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.slf4j.LoggerFactory;
 import org.springframework.messaging.converter.*;
 import org.springframework.messaging.handler.annotation.*;
 import org.springframework.messaging.simp.annotation.SendToUser;
 import org.springframework.stereotype.Controller;
+import tools.jackson.databind.ObjectMapper;
 
 @Controller
 public class SendController {
