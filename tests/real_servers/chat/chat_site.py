@@ -75,12 +75,26 @@ class Site:
                 *(f"neighbor replace {ADDRESSES[peer]} lladdr {MACS[peer]} dev eth0 nud permanent" for peer in PORTS if peer != name))
 
     def remove_class(self, name: str) -> None:
+        self._replace_class(name, None)
+
+    def edit_class(self, name: str, old: str, new: str) -> None:
+        """Compiles the class again with `new` in place of `old`."""
+        source = (EXAMPLE / f"src/main/java/chat/{name}.java").read_text()
+        file = self.workspace.write(f"edited/{name}.java", self.workspace.fill(source, {old: new}))
+        with zipfile.ZipFile(EXAMPLE / "target/chat.jar") as jar:
+            jar.extractall(file.parent)
+        self.workspace.run("javac", "-proc:none", "-cp", file.parent / "BOOT-INF/lib/*", file)
+        self._replace_class(name, file.with_suffix(".class").read_bytes())
+
+    def _replace_class(self, name: str, code: bytes | None) -> None:
         path = f"BOOT-INF/classes/chat/{name}.class"
         with zipfile.ZipFile(EXAMPLE / "target/chat.jar") as whole, zipfile.ZipFile(self.example / "target/chat.jar", "w") as broken:
             expect(path in whole.namelist(), f"the example has no class {name}")
             for entry in whole.infolist():
                 if entry.filename != path:
                     broken.writestr(entry, whole.read(entry))
+                elif code:
+                    broken.writestr(entry, code)
 
     def remove_gap_fetching(self) -> None:
         (self.modules / "gaps.js").write_text("export const watchGaps = () => ({catchUp() {}, check() {}, stop() {}});")

@@ -119,7 +119,8 @@ def without_pings(site: Site, fault: Callable[[Site], Outcome]) -> Outcome:
 
 def without_keepalive(site: Site, fault: Callable[[Site], Outcome]) -> Outcome:
     """The pings of RoomBus would also reveal a dead host, a little later, so they are ignored too."""
-    site.remove_class("RedisKeepAlive")
+    # Without the class, Lettuce's own keepalive would apply.
+    site.edit_class("RedisKeepAlive", ".enable()", ".enable(false)")
     outcome = without_pings(site, fault)
     expect_equal(site.subscribers(), 0, "the subscribers that Redis has")
     return outcome

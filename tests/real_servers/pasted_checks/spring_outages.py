@@ -69,7 +69,7 @@ def a_login_survives_its_server_only_in_redis(workspace: Workspace, lab: Lab) ->
         shop.process.kill()
         shop.start()
 
-    plain = SpringApp(workspace, classes)
+    plain = SpringApp(workspace, classes, f"{TOMCAT_JARS}|{CACHE_JARS}")
     log_in_and_crash(plain)
     expect_equal(visit(plain, "/user"), "guest", "the user after a crash without the block")
 
@@ -106,7 +106,8 @@ def only_an_error_handler_falls_back_to_the_database(workspace: Workspace, lab: 
 def lettuce_sets_the_timers_of_its_socket(workspace: Workspace, lab: Lab) -> None:
     steps, redis = read_blocks(lab.program, "lettuce-keepalive"), Redis(workspace)
     timers = ["TCP_KEEPIDLE, [5]", "TCP_KEEPINTVL, [2]", "TCP_KEEPCNT, [3]", "TCP_USER_TIMEOUT, [10000]"]
-    for sources, expected in (([SHOP], []), ([SHOP, *code_of(steps, "java")], timers)):
+    # Boot 4's Lettuce also sends three probes by default, but at other times.
+    for sources, expected in (([SHOP], ["TCP_KEEPCNT, [3]"]), ([SHOP, *code_of(steps, "java")], timers)):
         shop = SpringApp(workspace, compile_java(workspace, sources, JARS), JARS, options=[f"-Dspring.data.redis.url=redis://{redis.address}"],
                          prefix=["strace", "-f", "--seccomp-bpf", "-e", "trace=setsockopt"])
         shop.get("/product")
