@@ -27,7 +27,7 @@ import outage.support.Boot;
 /**
  * Spring Boot ignores a property that it does not know, so this test looks up each property of the lessons in the
  * metadata of the running version. A property for the other version needs a comment above it that starts with "Boot 3"
- * or "Boot 4", and the lesson must also show its replacement.
+ * or "Boot 4", or that version in parentheses after it, and the lesson must also show its replacement.
  */
 class LessonPropertiesTest {
     private static final Pattern FULL_NAME =
@@ -35,6 +35,7 @@ class LessonPropertiesTest {
     /** Fix has room only for the end of a name, as in {@code real "hikari.connection-timeout: 250"}. */
     private static final Pattern SHORT_NAME = Pattern.compile("^real \"([a-z]+([.-][a-z]+)+)(=|: )");
     private static final Pattern VERSION_COMMENT = Pattern.compile("^# Boot (\\d)");
+    private static final Pattern VERSION_NOTE = Pattern.compile("[^`]*` ?\\(Boot (\\d)");
     private static final String VERSION = Boot.isVersion4() ? "4" : "3";
     private static final Map<String, JsonNode> METADATA = new HashMap<>();
 
@@ -70,6 +71,9 @@ class LessonPropertiesTest {
         assertThat(findIgnoredProperties(both)).hasSize(1);
         assertThat(findIgnoredProperties("# Boot 3\nspring.http.client.read-timeout=1s"))
             .hasSize(Boot.isVersion4() ? 1 : 0);
+        String noted = "`spring.http.clients.read-timeout` (Boot %d) or `spring.http.client.read-timeout` (Boot %d)";
+        assertThat(findIgnoredProperties(noted.formatted(4, 3))).isEmpty();
+        assertThat(findIgnoredProperties(noted.formatted(3, 4))).hasSize(1);
     }
 
     private static List<String> findIgnoredProperties(String text) {
@@ -79,8 +83,11 @@ class LessonPropertiesTest {
             Matcher comment = VERSION_COMMENT.matcher(line);
             if (comment.find()) version = comment.group(1);
             if (line.startsWith("```")) version = VERSION;
-            for (String name : FULL_NAME.matcher(line).results().map(MatchResult::group).toList()) {
-                if (!isSupported(name) && (version.equals(VERSION) || !hasReplacement(text, name))) ignored.add(name);
+            for (MatchResult match : FULL_NAME.matcher(line).results().toList()) {
+                String name = match.group();
+                Matcher note = VERSION_NOTE.matcher(line.substring(match.end()));
+                boolean isForThisVersion = VERSION.equals(note.lookingAt() ? note.group(1) : version);
+                if (!isSupported(name) && (isForThisVersion || !hasReplacement(text, name))) ignored.add(name);
             }
             Matcher shortName = SHORT_NAME.matcher(line);
             if (shortName.find() && !endsSupportedName(shortName.group(1))) ignored.add(shortName.group(1));
