@@ -7,6 +7,7 @@ import org.springframework.context.annotation.*;
 
 // A subscriber only reads, so no timeout reveals a dead Redis host.
 // TCP keepalive closes its connection after 5 + 3 * 2 = 11 s.
+// The default keepalive takes 52 s, and Boot 3.5 has none.
 @Configuration
 public class RedisKeepAlive {
     @Bean
