@@ -202,10 +202,11 @@ class Chats(unittest.TestCase):
 
         twice = f"location / {{ {PASS} {UPGRADE} proxy_set_header Host $host; }}"
         self.assertEqual(verdicts(chat(STOMP, 1, twice), "proxy-rejected"), ["high"])
-        cured = chat(STOMP, 1, secure.replace("$host;", "$host; proxy_set_header X-Forwarded-Proto $scheme;"))
-        cured["src/main/resources/application.properties"] += "server.forward-headers-strategy=native\n"
-        self.assertEqual(verdicts(cured, "proxy-rejected"), [])
-        run(cured, TALK)
+        for strategy in ("server.forward-headers-strategy=native", "server.request.header.forwarded.strategy=web-server"):
+            cured = chat(STOMP, 1, secure.replace("$host;", "$host; proxy_set_header X-Forwarded-Proto $scheme;"))
+            cured["src/main/resources/application.properties"] += f"{strategy}\n"
+            self.assertEqual(verdicts(cured, "proxy-rejected"), [])
+            run(cured, TALK)
 
     def test_a_matching_regular_expression_beats_a_prefix(self) -> None:
         regex = f"location ~ ^/(?:talk|api) {{ {PASS} }}"

@@ -197,9 +197,12 @@ static const struct {
            "check includes the scheme.",
            "Spring이 Origin의 스킴까지 비교하므로 브라우저의 모든 WebSocket 핸드셰이크에 403으로 "
            "응답합니다."}},
-         {{"proxy_set_header X-Forwarded-Proto $scheme; and server.forward-headers-strategy=native",
+         {{"proxy_set_header X-Forwarded-Proto $scheme; and "
+           "server.request.header.forwarded.strategy=web-server (before Boot 4.2, "
+           "server.forward-headers-strategy=native)",
            "proxy_set_header X-Forwarded-Proto $scheme; 및 "
-           "server.forward-headers-strategy=native"}}},
+           "server.request.header.forwarded.strategy=web-server(Boot 4.2 미만은 "
+           "server.forward-headers-strategy=native)"}}},
     [REJECTION_KEY] = {
         FIX_WEBSOCKET_KEY,
         {{"Spring rejects every WebSocket handshake without the browser's key and version.",

@@ -138,7 +138,9 @@ static void check_rejection(const struct container *container, const struct ngin
 static bool app_reads_forwarded_proto(const struct compose_service *app)
 {
     char value[PROPERTY_VALUE_BYTES];
-    return import_has(spring_value(app, "server.forward-headers-strategy", value),
+    return import_has(spring_value(app, "server.request.header.forwarded.strategy", value),
+                      "web-server|framework|web_server|WEB_SERVER|FRAMEWORK|$") ||
+           import_has(spring_value(app, "server.forward-headers-strategy", value),
                       "native|framework|NATIVE|FRAMEWORK|$") ||
            strcmp(spring_value(app, "server.use-forward-headers", value), "true") == 0 ||
            spring_value(app, "server.tomcat.remoteip.protocol-header", value)[0];
