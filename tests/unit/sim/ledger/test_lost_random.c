@@ -43,8 +43,9 @@ static const char *const sql_settings[] = {
     NULL};
 static const char *const sql_loads[] = {"op=insert", "op=update keys=20 retry=3", NULL};
 static const char *const rabbitmq_settings[] = {
-    "rabbitmq db on a durable=yes", "rabbitmq db on a durable=no", "rabbitmq db on a type=quorum",
-    "rabbitmq db on a durable=yes storage=ephemeral", NULL};
+    "rabbitmq db on a durable=yes",       "rabbitmq db on a durable=no",
+    "rabbitmq db on a type=quorum",       "rabbitmq db on a durable=yes storage=ephemeral",
+    "rabbitmq db on a classic_fsync=yes", NULL};
 static const char *const rabbitmq_loads[] = {"op=publish persistent=yes confirms=yes retry=3",
                                              "op=publish persistent=yes confirms=no",
                                              "op=publish persistent=no confirms=yes", NULL};

@@ -23,7 +23,8 @@ static uint64_t watched;
 static bool uses_quorum_queue; /* Three brokers replicate the queue. */
 static bool uses_cluster;      /* Two brokers form a cluster, and one of them hosts the queue. */
 static bool uses_dead_letters; /* Dropped messages go to a dead-letter queue with its own worker. */
-static bool are_confirms_durable; /* Every message confirmed to c1 is on disk. */
+static bool are_confirms_durable; /* Every message confirmed to c1 is in a file. */
+static bool are_confirms_synced;  /* That file is also fsynced first. */
 
 static void build(struct world *world, uint64_t seed)
 {
@@ -41,6 +42,7 @@ static void build(struct world *world, uint64_t seed)
     const char *durable = draw(5) != 0 ? "yes" : "no", *limit = ONE_OF(limits);
     if (uses_dead_letters)
         limit = draw(2) ? " max-length=50" : " message-ttl=300ms";
+    are_confirms_synced = uses_quorum_queue || seed % 2 == 0;
     if (uses_quorum_queue) {
         say(world, "add rabbitmq mq on mq-1 type=quorum startup=1s heartbeat=2s%s", limit);
         /* Lost consumers reach a limit this low. */
@@ -51,7 +53,8 @@ static void build(struct world *world, uint64_t seed)
             say(world, "add rabbitmq mq%u on mq-%u join=mq startup=1s heartbeat=2s", i, i);
         }
     } else {
-        say(world, "add rabbitmq mq on mq-1 durable=%s startup=1s heartbeat=2s%s", durable, limit);
+        say(world, "add rabbitmq mq on mq-1 durable=%s classic_fsync=%s startup=1s heartbeat=2s%s",
+            durable, are_confirms_synced ? "yes" : "no", limit);
     }
     if (uses_cluster) {
         say(world, "machine mq-2");
@@ -195,7 +198,8 @@ static void account(struct world *world, uint64_t seed, int64_t sums[4])
         lost += write_state.state == WRITE_GONE;
         if (are_confirms_durable && write_state.state == WRITE_GONE &&
             write_state.client == second_client &&
-            (write_state.cause == LOST_KILL || write_state.cause == LOST_POWER ||
+            (write_state.cause == LOST_KILL ||
+             (write_state.cause == LOST_POWER && are_confirms_synced) ||
              write_state.cause == LOST_SHUTDOWN || write_state.cause == LOST_BEHIND))
             fail_msg("seed %u: #%u had a confirm, and is lost by cause %u", (unsigned)seed,
                      (unsigned)write, write_state.cause);
