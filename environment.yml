@@ -6,6 +6,7 @@ channels:
   - nodefaults
 dependencies:
   - gcc=16.2.0
+  - binutils=2.46.1
   - cmake=4.4.4
   - python=3.15.1
   - nodejs=26.10.0
