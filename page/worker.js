@@ -256,8 +256,6 @@ async function load(env) {
       return {};
     },
     preRun: [(/** @type {any} */ made) => Object.assign(made.ENV, env)],
-    // Emscripten reports an exit only if it does not expect the program to go on.
-    noExitRuntime: false,
     onExit: worker.exit,
   });
 }

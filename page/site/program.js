@@ -103,7 +103,6 @@ export class Program {
         return {};
       },
       preRun: [(/** @type {any} */ made) => Object.assign(made.ENV, ENV)],
-      noExitRuntime: false,
       onExit: (/** @type {number} */ status) => {
         if (status) throw new Error(`outage ${args.join(' ')} exited with the status ${status}`);
       },

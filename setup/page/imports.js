@@ -1,6 +1,8 @@
 // For emcc: the functions of lab/tui/term/page/page.h that the lab calls.  page/worker.js has them, as `worker`.
 // An address above 2 GiB comes as a negative number.
-mergeInto(LibraryManager.library, {
+addToLibrary({
+  // Emscripten calls onExit only if this is false. EXIT_RUNTIME would also close the files, which the page still reads.
+  $noExitRuntime: false,
   worker_timer: function (timer, everyMs) {
     Module.worker.timer(timer, everyMs);
   },
