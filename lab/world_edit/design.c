@@ -305,6 +305,7 @@ static const struct edit design_settings[KIND_COUNT][DESIGN_EDITS_MAX] = {
                      {"heap", {"200m", "512m", "1g", "3g", "6g"}},
                      {"maxThreads", {"10", "50", "200", "1000"}},
                      {"maxConnections", {"8192", "30000", "60000", "unlimited"}}},
+    [KIND_RABBITMQ] = {{"type", {"classic", "quorum"}}},
     [KIND_WORKER] = {{"threads", {"10", "25", "50", "100", "200"}}},
     [KIND_MACHINE] = {{"ip_local_port_range", {"32768 60999", "1024 65535"}}},
 };

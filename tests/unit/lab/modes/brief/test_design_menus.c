@@ -169,6 +169,7 @@ static void build_notifications(struct lab *lab, int design_number)
         change(lab, "sender", "Move", "mq-1");
     change(lab, "sender", "threads", design_number == 1 ? "50" : "100");
     change(lab, "sender", "ack", "after");
+    change(lab, "mq", "Queue type", "Quorum");
     change(lab, "events", "confirms", "yes");
     retry_forever(lab, "events", "1s");
 }
