@@ -2,7 +2,7 @@
 #ifndef SIM_NET_OVERSIZED_REQUEST_H
 #define SIM_NET_OVERSIZED_REQUEST_H
 
-/* The request has one word, which is its command's name with this suffix. */
-#define OVERSIZED_SUFFIX " of more than 1 MiB"
+/* This command stands for the whole request, so that a shared run records it like any other. */
+#define OVERSIZED_COMMAND "oversized-request"
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/net/oversized_request.h"
+
 #define REPLY_INITIAL_CAPACITY 64u
 #define NUMBER_BYTES           24u
 
@@ -128,12 +129,8 @@ void reply_unknown_command(struct reply *reply, const struct string *args, uint3
 {
     char message[400];
     struct text text = TEXT(message);
-    const uint32_t suffix = sizeof OVERSIZED_SUFFIX - 1;
-    if (count == 1 && args[0].bytes > suffix &&
-        memcmp(args[0].at + args[0].bytes - suffix, OVERSIZED_SUFFIX, suffix) == 0) {
-        text_add(&text, "ERR request too large: outage serve does not accept a ");
-        append_truncated_argument(&text, args[0], 128);
-        reply_error(reply, message);
+    if (string_is(args[0], OVERSIZED_COMMAND)) {
+        reply_error(reply, "ERR request too large: outage serve accepts at most 1 MiB");
         return;
     }
     text_add(&text, "ERR unknown command '");

@@ -16,7 +16,6 @@
 #define LINE_BYTES_MAX        (64u << 10)  /* PROTO_INLINE_MAX_SIZE */
 #define ARGUMENT_BYTES_MAX    (512u << 20) /* proto-max-bulk-len */
 #define RETAINED_BYTES_MAX    (64u << 10)  /* Maximum buffer size kept between requests. */
-#define LONG_NAME_BYTES       64u
 #define EXPECTED_DOLLAR_ERROR "Protocol error: expected '$', got '?'"
 
 /* --- The request buffer ----------------------------------------------------------------------- */
@@ -72,19 +71,9 @@ static void append_request_argument(struct resp_parser *parser, struct string ar
 /* Replaces an oversized request with one word, for which Redis and Sentinel return the reason. */
 static void replace_oversized_request(struct resp_parser *parser)
 {
-    char name[LONG_NAME_BYTES + sizeof OVERSIZED_SUFFIX] = "request";
-    const char *at = parser->packed_args;
-    struct string first;
-    uint32_t bytes = 7;
-    if (parser->bytes > 1 && string_next(&at, parser->packed_args + parser->bytes, &first) &&
-        first.bytes <= LONG_NAME_BYTES && at <= parser->packed_args + parser->bytes) {
-        bytes = first.bytes;
-        memcpy(name, first.at, bytes);
-    }
-    memcpy(name + bytes, OVERSIZED_SUFFIX, sizeof OVERSIZED_SUFFIX);
     parser->bytes = 0;
     parser->is_oversized = false;
-    append_request_argument(parser, string_of(name));
+    append_request_argument(parser, string_of(OVERSIZED_COMMAND));
 }
 
 static enum resp_parser_result finish_request(struct resp_parser *parser)

@@ -130,7 +130,7 @@ static void test_an_oversized_request_gets_its_error_in_order(void **)
     assert_memory_equal(output, "|SET|a|xxx", 10);
     assert_string_equal(output + text.used - 8, "x\n|PING\n");
     parse_in_chunks(&text, oversized, 0, 1000);
-    assert_string_equal(output, "|SET of more than 1 MiB\n|PING\n");
+    assert_string_equal(output, "|oversized-request\n|PING\n");
     free((char *)fits.at);
     free((char *)oversized.at);
 }
