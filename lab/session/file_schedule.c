@@ -85,21 +85,8 @@ bool session_is_recorded_talk(const struct session *session)
     return false;
 }
 
-/* The sandbox records such a command before it can know whether its target will exist. */
-static bool line_is_scheduled_later(const struct session *session, uint32_t line)
+bool session_error_is_typo(const struct session *session, const struct error *error)
 {
-    for (struct file_action action = {}; file_action_next(session, &action);)
-        if (action.command.line == line)
-            return action.time_ns != action.clock_ns;
-    return false;
-}
-
-bool session_error_is_typo(const struct session *session, const struct command *command,
-                           const struct error *error)
-{
-    if (line_is_scheduled_later(session, command->line))
-        return false;
-
     const struct error_code *const names[] = {ERROR_UNKNOWN_NAME, ERROR_NOTHING_NAMED,
                                               ERROR_UNKNOWN_MACHINE, ERROR_NO_MACHINE,
                                               ERROR_NEW_MACHINE};

@@ -26,8 +26,7 @@ bool file_action_next(const struct session *session, struct file_action *action)
  * presenter removed the target of a scheduled fault. */
 bool session_is_recorded_talk(const struct session *session);
 /* Returns whether only a mistake in the line itself explains the error. */
-bool session_error_is_typo(const struct session *session, const struct command *command,
-                           const struct error *error);
+bool session_error_is_typo(const struct session *session, const struct error *error);
 /* Appends the sentence which says that a line of the file was skipped, and why. */
 void skipped_command_append(struct text *to, const struct command *command,
                             const struct error *error, enum language language);

@@ -106,6 +106,10 @@ static void write_command(const struct talk_writer *writer, const struct command
 
 static void write_action(struct talk_writer *writer, const struct shared_action *action)
 {
+    /* The command had no effect, and in a file it would be an error. */
+    if (action->typo_ns)
+        return;
+
     if (writer->clock_ns == TIME_NEVER)
         fprintf(writer->out, "act %" PRIu64 "ns %" PRIu64 " ", action->time_ns, action->events);
     else if (action->time_ns > writer->clock_ns)

@@ -71,6 +71,9 @@ struct shared_action {
     bool repeated;   /* a shared run did it, not the person who is here */
     bool joins;      /* one key typed it together with the one before */
     uint64_t inputs; /* of an app outside, heard by this variant before it */
+    /* If this schedules a command that turned out to have a typo, it is the time when that was due.
+     */
+    uint64_t typo_ns;
     struct command command;
 };
 
@@ -500,6 +503,8 @@ uint64_t shared_next_events(const struct session *session, uint32_t variant); /*
 bool shared_digest(struct session *session, uint32_t variant);
 void shared_typed(struct session *session, const struct command *command, uint32_t mask);
 struct shared_action *shared_next(struct session *session, uint32_t variant);
+/* Marks the typed command that scheduled this one, which has just failed because of a typo. */
+void shared_mark_typo(struct session *session, const struct command *due);
 void shared_unforked(struct session *session);
 void shared_closed(struct session *session, const char *name);
 void shared_kept(struct session *session, const char *name);
@@ -507,7 +512,8 @@ void shared_kept(struct session *session, const char *name);
  * again. */
 void shared_rewound(struct session *session, uint64_t time_ns, bool again,
                     const struct mark_place *mark);
-void shared_counted_back(struct session *session); /* digests that are not behind the worlds */
-bool shared_check(struct session *session);        /* at the end: every digest was met */
+/* Forgets the digests and typos that are not behind the worlds. */
+void shared_counted_back(struct session *session);
+bool shared_check(struct session *session); /* at the end: every digest was met */
 
 #endif

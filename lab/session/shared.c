@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/session/file_schedule.h"
 #include "lab/session/session_state.h"
 
 /* Takes a "NAME:" before the next word: the variant is known only once the world is forked, so its
@@ -292,8 +293,32 @@ void shared_typed(struct session *session, const struct command *command, uint32
     }
 }
 
+static bool commands_end_alike(const struct command *a, const struct command *b)
+{
+    const unsigned a_start = command_innermost(a), b_start = command_innermost(b);
+    bool is_same = a->count - a_start == b->count - b_start;
+    for (unsigned i = 0; is_same && a_start + i < a->count; i++)
+        is_same = command_word_is(a, a_start + i, command_word(b, b_start + i));
+    return is_same;
+}
+
+void shared_mark_typo(struct session *session, const struct command *due)
+{
+    for (uint32_t i = 0; i < session->typed_count; i++) {
+        struct shared_action *action = &session->typed[i];
+        const uint64_t due_ns = find_command_time(&action->command, action->time_ns, &(unsigned){});
+        if (due_ns > action->time_ns && due_ns == session_now(session) &&
+            commands_end_alike(&action->command, due))
+            action->typo_ns = due_ns;
+    }
+}
+
 void shared_counted_back(struct session *session)
 {
+    for (uint32_t i = 0; i < session->typed_count; i++)
+        if (session->typed[i].typo_ns > session_now(session))
+            session->typed[i].typo_ns = 0;
+
     uint32_t kept = 0;
     for (uint32_t i = 0; i < session->counted_count; i++) {
         const struct digest *counted = &session->counted[i];

@@ -134,6 +134,8 @@ static void a_typo_in_a_written_talk_remains_an_error(void **)
 {
     static const char *const scripts[] = {
         SYSTEM "at 1s say a\nat 2s kill spaer\nat 3s say b\nrun 4s\n",
+        SYSTEM "at 2s kill spaer\nrun 1s\nsay a\nrun 3s\nsay b\n",
+        SYSTEM "run 1s\nsay a\nafter 1s kill spaer\nrun 3s\nsay b\n",
         SYSTEM "run 1s\nsay a\nkill spaer\nrun 1s\nsay b\n",
         SYSTEM "run 1s\nsay a\nremove spare\nset cache apendonly=yes\nrun 1s\nsay b\n"};
     for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
@@ -142,6 +144,25 @@ static void a_typo_in_a_written_talk_remains_an_error(void **)
         assert_int_equal(session_finish(session, TIME_NEVER), SESSION_FAILED);
         session_close(session);
     }
+}
+
+static void a_scheduled_typo_is_recorded_only_if_a_rewind_makes_it_right(void **)
+{
+    struct lab *lab = open_file(SYSTEM);
+    take_step(lab, "say one");
+    take_step(lab, "after 3s kill extra");
+    take_step(lab, "run 5s");
+    char *script = talk_file_write(&lab->model);
+    assert_null(strstr(script, "kill extra"));
+    free(script);
+
+    take_step(lab, "rewind 1s");
+    take_step(lab, "add store extra on redis-1 port=6380");
+    assert_replays(lab, "the rewind");
+    script = talk_file_write(&lab->model);
+    assert_non_null(strstr(script, "after 3s kill extra"));
+    free(script);
+    close_lab(lab);
 }
 
 static void undoing_a_command_sets_the_later_stops_aside(void **)
@@ -170,6 +191,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(undoing_a_command_sets_the_later_stops_aside),
         cmocka_unit_test(a_typo_in_a_written_talk_remains_an_error),
+        cmocka_unit_test(a_scheduled_typo_is_recorded_only_if_a_rewind_makes_it_right),
         cmocka_unit_test(random_talks_replay)};
     return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }
