@@ -26,7 +26,9 @@ const struct words *found_get_tag(const struct found_row *row)
 
 static enum found_kind get_sort_group(const struct found_row *row)
 {
-    return row->kind <= FOUND_DRILL ? FOUND_LESSON : row->kind;
+    if (row->kind <= FOUND_DRILL || row->is_subject)
+        return FOUND_LESSON;
+    return row->kind;
 }
 
 void found_add_row(struct found *found, struct found_row row, const char *name, const char *words)
@@ -41,7 +43,7 @@ void found_add_row(struct found *found, struct found_row row, const char *name, 
             return;
     while (at < found->count && (get_sort_group(&found->rows[at]) == get_sort_group(&row)
                                      ? found->rows[at].score >= row.score
-                                     : found->rows[at].kind < row.kind))
+                                     : get_sort_group(&found->rows[at]) < get_sort_group(&row)))
         at++;
     found->more |= found->count == FOUND_MAX;
     if (at == FOUND_MAX)

@@ -9,7 +9,8 @@
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
 #define FOUND_SCORE_FIRST  (UINT32_MAX / 2) /* No ranking by words reaches it. */
 
-/* Results are sorted in this order, and then by score. The first five are ranked together. */
+/* Results are sorted in this order, and then by score. The first five are ranked together, and so
+ * is a system that is the query's subject. */
 enum found_kind {
     FOUND_LESSON,
     FOUND_ANSWER,
@@ -35,7 +36,7 @@ struct found_row {
     int question;            /* For an answer, the index of its question. */
     int passage_number;      /* The passage at which it opens, from 1, or 0 for its start. */
     const struct words *tag; /* "setting", "metric" and so on. */
-    bool is_subject;         /* The lesson is about the query, and does not only mention it. */
+    bool is_subject;         /* The result is about the query, and does not only mention it. */
     bool is_related;         /* It is content other than a drill that does not answer the query. */
     const struct faq_entry *entry;   /* The entry that answers the query, or NULL. */
     const struct words *explanation; /* It explains the error that the query is, or is NULL. */

@@ -298,8 +298,34 @@ static void search_drills(const struct model *model, struct found *found)
     }
 }
 
+/* One shared word is a coincidence, and so are two words of a long title. */
+static bool query_has_title(const char *typed, const char *title)
+{
+    struct phrases words;
+    unsigned shared_count = 0;
+    split_into_words(&words, title);
+    for (unsigned i = 0; i < words.count; i++)
+        shared_count += match_count(typed, words.at[i]) > 0;
+    return shared_count >= 2 && 2 * shared_count > words.count;
+}
+
+static bool query_has_file_name(const char *typed, const char *file)
+{
+    char stem[SEARCH_NAME_BYTES];
+    text_add_bytes(&TEXT_CLEARED(stem), file, strcspn(file, "."));
+    return strchr(stem, '-') && match_count(typed, stem);
+}
+
+/* A system that the query names follows the best results. It precedes them if they are only
+ * related, unless the query is a long question that mentions the system in passing. */
 static void search_systems(const struct query *query)
 {
+    struct found *found = query->found;
+    unsigned named_score = FOUND_SCORE_FIRST;
+    if (found->is_answered || found->has_literal_match || !query->is_question ||
+        query->phrases.count > 2 * PHRASE_WORDS)
+        named_score = found->rows[2].score;
+
     uint32_t count;
     struct content *places = content_paths_list(SHELF_WORLDS, &count);
     for (uint32_t i = 0; i < count; i++) {
@@ -309,12 +335,14 @@ static void search_systems(const struct query *query)
         world_read_titles(titles, places[i].path);
         text_printf(&text, "%s\n%s\n%s\n", file, titles[LANGUAGE_EN], titles[LANGUAGE_KO]);
         append_both_languages(&text, &system_tag);
-        unsigned score = text_score(query, names);
-        if (score)
-            found_add_row(
-                query->found,
-                (struct found_row){.kind = FOUND_SYSTEM, .score = score, .tag = &system_tag},
-                titles[query->language], file);
+
+        struct found_row row = {FOUND_SYSTEM, text_score(query, names), .tag = &system_tag};
+        row.is_subject = !found->note && (query_has_file_name(found->query, file) || query_has_title(found->query, titles[LANGUAGE_EN]) ||
+                                          query_has_title(found->query, titles[LANGUAGE_KO]));
+        if (row.is_subject)
+            row.score = named_score;
+        if (row.is_subject || row.score)
+            found_add_row(found, row, titles[query->language], file);
     }
     content_paths_free(places, count);
 }

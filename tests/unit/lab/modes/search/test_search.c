@@ -189,6 +189,36 @@ static void an_isolation_anomaly_leads_to_its_experiment(void **)
     close_lab(lab);
 }
 
+static uint32_t find_system_rank(const char *file)
+{
+    uint32_t rank = 0;
+    while (rank < found.count && strcmp(found.rows[rank].words, file) != 0)
+        rank++;
+    return rank < found.count ? rank : UINT32_MAX;
+}
+
+static void a_question_about_a_shipped_system_offers_it(void **)
+{
+    static const struct {
+        const char *query, *file;
+        uint32_t max_rank;
+    } cases[] = {{"size a coupon event", "coupon-event.lab", 0},
+                 {"쿠폰 이벤트에 서버가 몇 대 필요할까", "coupon-event.lab", 3},
+                 {"how many servers for a coupon event", "coupon-event.lab", 3},
+                 {"delivery tracking capacity", "delivery-tracking.lab", 0},
+                 {"배달 추적 용량", "delivery-tracking.lab", 0}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_true(search(&lab->model, cases[i].query, &found));
+        if (find_system_rank(cases[i].file) > cases[i].max_rank)
+            fail_msg("`%s` does not offer %s", cases[i].query, cases[i].file);
+    }
+
+    assert_true(search(&lab->model, "how do I publish an event", &found));
+    assert_int_equal(find_system_rank("coupon-event.lab"), UINT32_MAX);
+    close_lab(lab);
+}
+
 static void the_terms_of_system_design_lead_to_a_world_or_a_lesson(void **)
 {
     static const struct {
@@ -366,6 +396,7 @@ int main(void)
         cmocka_unit_test(a_topic_that_is_not_simulated_gets_a_note),
         cmocka_unit_test(a_question_leads_to_its_answer_or_scene),
         cmocka_unit_test(an_isolation_anomaly_leads_to_its_experiment),
+        cmocka_unit_test(a_question_about_a_shipped_system_offers_it),
         cmocka_unit_test(the_terms_of_system_design_lead_to_a_world_or_a_lesson),
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
