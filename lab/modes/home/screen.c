@@ -355,7 +355,7 @@ static const struct action keys[] = {
      .here = has_questions},
     {"e",
      IF_ROOM,
-     {"my numbers", "내 수치"},
+     {"use my numbers", "내 수치 입력"},
      .call = edit_selected_fields,
      .here = has_selected_fields},
     {"]",

@@ -281,7 +281,7 @@ static void common_jobs_take_at_most_five_keys(void **)
                   {"WebSocket limits", "j"},
                   {"WebSocket limits", "j"},
                   {"How many chat users can one Spring server hold?", ""},
-                  {"e my numbers", "e"}},
+                  {"e use my numbers", "e"}},
                  "Users online"},
                 {{{"s Sandbox", "s"}, {"find its weak points", "o"}}, "your project's folder"},
                 {{{"c On call", "c"}, {"Find the cause", KEYS_ENTER}}, "502"},
