@@ -20,7 +20,7 @@ struct survey_options {
     /* No fault strikes at the real load before this time, by which a first backlog has drained. */
     uint64_t min_warm_up_ns;
     /* This screens: a cell in which nothing can fill up runs at about 10 requests/s, and is marked
-     * `is_projected`. Such a table is for a search, and must not be shown to a user. */
+     * `is_projected`. A user may see such a cell only as an estimate. */
     bool is_light;
     bool is_all_light; /* With `is_light`, every other cell runs at that load too. */
 };

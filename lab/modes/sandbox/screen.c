@@ -100,6 +100,7 @@ static bool has_review_without_peak(const struct model *model)
     return overview_screen_can_open(model) && !has_stated_peak(model);
 }
 
+/* The key line drops its last keys first, so `!` has an earlier row if the system has a peak. */
 static const struct action analysis_keys[] = {
     {"!",
      ON_LINE,
