@@ -218,6 +218,8 @@ void check_parity(struct check *check)
     }
     if (!en->front[FRONT_TEASER].words != !ko->front[FRONT_TEASER].words)
         differs(check, ko, ko->front[FRONT_TEASER].line, "teaser");
+    if (!en->front[FRONT_PART].words != !ko->front[FRONT_PART].words)
+        differs(check, ko, ko->front[FRONT_PART].line, "part");
     check_steps(check);
     for (unsigned step = 0; step < STEP_COUNT; step++)
         parity_of_step(check, step);

@@ -14,7 +14,7 @@ static bool is_border(const char *line)
 }
 
 const char *const lesson_front_keys[FRONT_KEYS] = {"id",   "title",   "minutes", "needs",  "asks",
-                                                   "view", "meeting", "teaser",  "explore"};
+                                                   "view", "meeting", "teaser",  "explore", "part"};
 
 static const struct error_code *front_error(const struct reading *reading)
 {

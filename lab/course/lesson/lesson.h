@@ -82,6 +82,7 @@ enum front_key {
     FRONT_MEETING, /* the act that a meeting plays; without it the first */
     FRONT_TEASER,  /* the text of the card on the home screen */
     FRONT_EXPLORE, /* The experiment of the first step, and optionally its tour. */
+    FRONT_PART,    /* The title under which its topic lists it. */
     FRONT_KEYS
 };
 extern const char *const lesson_front_keys[FRONT_KEYS]; /* their names */

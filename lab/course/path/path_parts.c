@@ -1,74 +1,22 @@
-/* Lists the parts of a topic, and reads their titles. See path_parts.h. */
+/* Lists the parts of a topic. See path_parts.h. */
 #include "lab/course/path/path_parts.h"
 
 #include <assert.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "lab/base/files/input_file.h"
 #include "lab/course/experiment/questions.h"
-#include "lab/course/experiment/topics.h"
 
-/* --- The titles of lessons -------------------------------------------------------------------- */
-
-constexpr size_t PART_TITLE_BYTES = 96;
-
-struct part_titles {
-    char titles[HOME_LESSONS][LANGUAGES][PART_TITLE_BYTES];
-    bool is_read;
-};
-
-/* The user's lessons belong to no topic, so they keep their titles even if they share a name. */
-static void read_part_title(struct part_titles *list, const struct home *home, char *line)
-{
-    const char *name = strsep(&line, ":");
-    for (uint32_t i = 0; line && i < home->lesson_count; i++) {
-        if (!home->topic[i] || !topics_names_lesson(name, home->lessons[i]))
-            continue;
-
-        const enum language order[LANGUAGES] = {LANGUAGE_EN, LANGUAGE_KO};
-        for (int k = 0; line && k < LANGUAGES; k++) {
-            const char *title = strsep(&line, "|");
-            title += strspn(title, " ");
-            size_t length = strlen(title);
-            while (length && title[length - 1] == ' ')
-                length--;
-            text_add_bytes(&TEXT_CLEARED(list->titles[i][order[k]]), title, length);
-        }
-        return;
-    }
-}
-
-static void read_part_titles(struct part_titles *list, const struct home *home)
-{
-    char folder[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES] = "";
-    list->is_read = true;
-    if (!content_paths_home(SHELF_LESSONS, folder))
-        return;
-
-    text_printf(&TEXT(path), "%s/parts", folder);
-    char *text = input_file_read_content(path);
-    for (char *rest = text; rest;)
-        read_part_title(list, home, strsep(&rest, "\r\n"));
-    free(text);
-}
-
+/* The user's lessons belong to no topic, so a copy of a lesson is listed under its new title. */
 const char *path_get_lesson_title(const struct model *model, uint32_t lesson,
                                   enum language language)
 {
-    static const struct state_type type = {sizeof(struct part_titles)};
-    struct part_titles *list = model_state(model, &type);
     const struct home *home = home_of(model);
     assert(lesson < home->lesson_count);
-    if (!list->is_read)
-        read_part_titles(list, home);
-
-    if (list->titles[lesson][language][0])
-        return list->titles[lesson][language];
-    return home->lessons[lesson]->text[language].title;
+    const struct lesson_text *text = &home->lessons[lesson]->text[language];
+    const char *part = text->front[FRONT_PART].words;
+    if (home->topic[lesson] && part && part[0])
+        return part;
+    return text->title;
 }
-
-/* --- Parts ------------------------------------------------------------------------------------ */
 
 uint32_t path_get_part_step(uint32_t step)
 {

@@ -33,7 +33,7 @@ bool path_is_further_topic(const struct model *model, const struct path_topic *t
 
 /* Appends what opens the step on the home of --plain, such as `aof drill`. */
 void path_append_part_word(struct text *to, const struct model *model, uint32_t step);
-/* Returns the title that `lessons/parts` gives the lesson, or else its own. */
+/* Returns the `part` line of the lesson's header, or else its title. */
 const char *path_get_lesson_title(const struct model *model, uint32_t lesson,
                                   enum language language);
 
