@@ -60,6 +60,18 @@
     살아 있는 객체가 힙을 채워, JVM이 거의 모든 시간을 GC에 쓰고도 메모리를 회수하지 못했습니다. `-Xmx`를 높이기 전에 힙
     덤프에서 그 객체를 찾으세요.
 
+- faq: slow-client
+  symptoms: |
+    SessionLimitExceededException
+    Buffer size * bytes for session * exceeds the allowed limit
+    Send time * for session * exceeded the allowed limit
+  explain_en: >-
+    A WebSocket client read more slowly than the server sent, so Spring closed its session at `sendBufferSizeLimit` or
+    `sendTimeLimit`. A higher limit keeps more messages in the heap, so let the client reconnect and catch up.
+  explain_ko: >-
+    WebSocket 클라이언트가 서버의 전송 속도보다 느리게 읽어, Spring이 `sendBufferSizeLimit`나 `sendTimeLimit`에서 세션을
+    닫았습니다. 한도를 높이면 힙에 메시지가 더 쌓이므로, 클라이언트가 재접속해 놓친 메시지를 받게 하세요.
+
 - faq: few-threads
   symptoms: |
     unable to create native thread
