@@ -128,12 +128,14 @@ static void home_lists_user_lessons_separately(void **)
     assert_string_equal(home->lessons[0]->id, "01-plug");
     for (uint32_t i = 1; i < home->lesson_count; i++)
         assert_string_not_equal(home->lessons[i]->id, "01-plug");
-    press(lab, KEY_CODE_END);
-    press(lab, KEY_CODE_UP);
+    constexpr int MAIN_TOPIC_COUNT = 7;
+    for (int i = 0; i < MAIN_TOPIC_COUNT; i++)
+        press(lab, KEY_CODE_DOWN);
     press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_END);
     assert_shows(lab, "Your lessons");
     press(lab, KEY_CODE_ENTER);
+    assert_non_null(flow_of(&lab->model)->lesson);
     assert_string_equal(flow_of(&lab->model)->lesson->id, "01-mine@outage");
     close_lab(lab);
     unsetenv("OUTAGE_LESSONS");

@@ -394,6 +394,10 @@ static void released_links_open_the_released_table(void **)
     assert_true(open_link(lab, "#explore=websocket"));
     type(lab, "]");
     assert_shows(lab, "How many chat users");
+    close_lab(lab);
+
+    /* A lesson skips an answer that its learner has seen, so this needs a new learner. */
+    lab = page_open(LANGUAGE_EN, 80, 24);
     assert_true(open_link(lab, "#9"));
     flow_resume(&lab->model, STEP_WORK);
     assert_shows(lab, "How many chat users");
