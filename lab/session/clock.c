@@ -65,6 +65,7 @@ static bool on_due(void *user, struct world *world, const struct command *comman
     }
     if (session_execute(session, command, 1u << place->variant, SOURCE_DUE, &error))
         return true;
+    shared_mark_typo(session, command, 1u << place->variant, &error);
     return session_goes_on(session, command, &error);
 }
 
@@ -197,6 +198,7 @@ static bool held_carry(struct session *session)
     session->repeats = false;
     if (done)
         return true;
+    shared_mark_typo(session, &held.command, mask, &error);
     return session_goes_on(session, &held.command, &error);
 }
 

@@ -180,13 +180,11 @@ bool session_goes_on(struct session *session, const struct command *command,
 {
     const struct session_output *output = &session->options.output;
     const bool has_memory = error->id != ERROR_NO_MEMORY && error->id != ERROR_PAGE_MEMORY;
-    const bool is_typo = session_error_is_typo(session, error);
-    const bool is_recorded = session->moved && !is_typo && session_is_recorded_talk(session);
+    const bool is_recorded = session->moved && session_is_recorded_talk(session) &&
+                             !session_error_is_typo(session, error);
     const bool changed =
         is_recorded || session->made_with[0] || session_touched(session) != TIME_NEVER;
     if (output->passed_over && changed && has_memory) {
-        if (is_typo && !command->line)
-            shared_mark_typo(session, command);
         output->passed_over(output->user, command, error);
         return true;
     }

@@ -67,13 +67,11 @@ struct shared_action {
     uint64_t time_ns, events;
     char name[MARK_NAME_BYTES]; /* of the variant; "" before a fork */
     bool done;
-    bool alone;      /* what it does in one variant, it does not wait for in another */
-    bool repeated;   /* a shared run did it, not the person who is here */
-    bool joins;      /* one key typed it together with the one before */
-    uint64_t inputs; /* of an app outside, heard by this variant before it */
-    /* If this schedules a command that turned out to have a typo, it is the time when that was due.
-     */
-    uint64_t typo_ns;
+    bool alone;       /* what it does in one variant, it does not wait for in another */
+    bool repeated;    /* a shared run did it, not the person who is here */
+    bool joins;       /* one key typed it together with the one before */
+    uint64_t inputs;  /* of an app outside, heard by this variant before it */
+    uint64_t typo_ns; /* When the command that this schedules failed because of a typo, or 0. */
     struct command command;
 };
 
@@ -503,8 +501,9 @@ uint64_t shared_next_events(const struct session *session, uint32_t variant); /*
 bool shared_digest(struct session *session, uint32_t variant);
 void shared_typed(struct session *session, const struct command *command, uint32_t mask);
 struct shared_action *shared_next(struct session *session, uint32_t variant);
-/* Marks the typed command that scheduled this one, which has just failed because of a typo. */
-void shared_mark_typo(struct session *session, const struct command *due);
+/* If a typo has just made a due command fail, this marks the typed command that scheduled it. */
+void shared_mark_typo(struct session *session, const struct command *due, uint32_t mask,
+                      const struct error *error);
 void shared_unforked(struct session *session);
 void shared_closed(struct session *session, const char *name);
 void shared_kept(struct session *session, const char *name);

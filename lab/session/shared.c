@@ -302,12 +302,28 @@ static bool commands_end_alike(const struct command *a, const struct command *b)
     return is_same;
 }
 
-void shared_mark_typo(struct session *session, const struct command *due)
+/* A command from before the fork acts in every variant, and may work in one that is not named. */
+static bool acts_only_in(const struct session *session, const struct shared_action *action,
+                         uint32_t mask)
 {
+    if (!session->forked)
+        return true;
+    const int32_t variant = variant_find(session, action->name, strlen(action->name));
+    return variant >= 0 && mask & 1u << variant;
+}
+
+void shared_mark_typo(struct session *session, const struct command *due, uint32_t mask,
+                      const struct error *error)
+{
+    if (due->line || !session->typed_count || !session_error_is_typo(session, error))
+        return;
+
+    /* The variants advance one after the other, so only this one's clock shows the due time. */
+    const uint64_t now_ns = session->variants[__builtin_ctz(mask)].world->now_ns;
     for (uint32_t i = 0; i < session->typed_count; i++) {
         struct shared_action *action = &session->typed[i];
         const uint64_t due_ns = find_command_time(&action->command, action->time_ns, &(unsigned){});
-        if (due_ns > action->time_ns && due_ns == session_now(session) &&
+        if (due_ns > action->time_ns && due_ns == now_ns && acts_only_in(session, action, mask) &&
             commands_end_alike(&action->command, due))
             action->typo_ns = due_ns;
     }

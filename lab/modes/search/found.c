@@ -109,9 +109,9 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
     }
     const char *description = row->words;
     if (row->kind == FOUND_SYSTEM)
-        description = tr(model->language,
-                         "You can run this system, change it and break it, and see how it responds.",
-                         "이 시스템을 실행하고, 구성을 바꾸거나 장애를 주입해 결과를 확인할 수 있습니다.");
+        description =
+            tr(model->language, "You can run this system, change it and break it.",
+               "이 시스템을 실행하고, 구성을 바꾸거나 장애를 주입할 수 있습니다.");
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, description);
     if (is_typing)
         canvas_spot(canvas, area.row, area.column, area.rows, area.columns, spot_row(0));

@@ -42,8 +42,8 @@ struct resp_parser {
 };
 
 /* Parses from *at and advances *at past the consumed bytes. The result is valid until the next
- * call. An oversized request is replaced by OVERSIZED_COMMAND,
- * so that its error is returned in the right order, even inside a transaction. */
+ * call. An oversized request is replaced by OVERSIZED_COMMAND, so that its error is returned in the
+ * right order, even inside a transaction. */
 enum resp_parser_result resp_parser_next(struct resp_parser *parser, const char **at,
                                          const char *end);
 void resp_parser_release(struct resp_parser *parser);

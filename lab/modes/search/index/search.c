@@ -337,7 +337,8 @@ static void search_systems(const struct query *query)
         append_both_languages(&text, &system_tag);
 
         struct found_row row = {FOUND_SYSTEM, text_score(query, names), .tag = &system_tag};
-        row.is_subject = !found->note && (query_has_file_name(found->query, file) || query_has_title(found->query, titles[LANGUAGE_EN]) ||
+        row.is_subject = !found->note && (query_has_file_name(found->query, file) ||
+                                          query_has_title(found->query, titles[LANGUAGE_EN]) ||
                                           query_has_title(found->query, titles[LANGUAGE_KO]));
         if (row.is_subject)
             row.score = named_score;

@@ -165,6 +165,19 @@ static void a_scheduled_typo_is_recorded_only_if_a_rewind_makes_it_right(void **
     close_lab(lab);
 }
 
+static void a_scheduled_command_stays_in_the_variant_that_has_its_target(void **)
+{
+    struct lab *lab = open_file(SYSTEM "variant a\nvariant b\n");
+    take_step(lab, "a: add store extra on redis-1 port=6380");
+    take_step(lab, "after 3s kill extra");
+    assert_replays(lab, "the command for both variants");
+    char *script = talk_file_write(&lab->model);
+    assert_non_null(strstr(script, "a: after 3s kill extra"));
+    assert_null(strstr(script, "b: after 3s kill extra"));
+    free(script);
+    close_lab(lab);
+}
+
 static void undoing_a_command_sets_the_later_stops_aside(void **)
 {
     static const char *const story[] = {"run 1s",    "add store extra on redis-1 port=6380",
@@ -192,6 +205,7 @@ int main(void)
         cmocka_unit_test(undoing_a_command_sets_the_later_stops_aside),
         cmocka_unit_test(a_typo_in_a_written_talk_remains_an_error),
         cmocka_unit_test(a_scheduled_typo_is_recorded_only_if_a_rewind_makes_it_right),
+        cmocka_unit_test(a_scheduled_command_stays_in_the_variant_that_has_its_target),
         cmocka_unit_test(random_talks_replay)};
     return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }
