@@ -45,7 +45,7 @@ export function readLesson(folder, language = 'en') {
   return {
     folder,
     title: header('title'),
-    partTitle: new RegExp(`^${header('id')}: (.*) \\| (.*)$`, 'm').exec(readLessonFile('parts'))[language === 'en' ? 1 : 2],
+    partTitle: header('part'),
     facts: section(text, 'brief'),
     questions: section(text, 'predict').match(/^predict .*\n.*/gm).map(parseQuestion),
     get solution() {
